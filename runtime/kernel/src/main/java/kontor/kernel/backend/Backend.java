@@ -1,4 +1,8 @@
 package kontor.kernel.backend;
 
 /** Keeps the rows of a store. Its ports put, get, delete and scan; all rules are in {@link BackendStore}. */
-public interface Backend {}
+public interface Backend {
+    ShardWrites writes();
+
+    ShardRows shardRows();
+}

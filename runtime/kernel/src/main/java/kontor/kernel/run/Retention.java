@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long a run is retained. The time counts from the run's end, and is longer for a failed run, so that it can be
@@ -23,7 +24,12 @@ public final class Retention {
      * its start.
      */
     public static boolean isOver(RunRecord run, Instant before) {
-        var ended = run.endedAt() == null ? run.startedAt() : run.endedAt();
-        return run.state().ended() && ended.isBefore(run.state() == RunState.FAILED ? ofFailed(before) : before);
+        return isOver(run.state(), run.startedAt(), run.endedAt(), before);
+    }
+
+    /** The same for a run of which only the state and the times were read. */
+    public static boolean isOver(RunState state, Instant started, @Nullable Instant ended, Instant before) {
+        return state.ended()
+                && (ended == null ? started : ended).isBefore(state == RunState.FAILED ? ofFailed(before) : before);
     }
 }

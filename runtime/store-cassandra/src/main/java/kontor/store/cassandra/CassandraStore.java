@@ -7,32 +7,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import kontor.kernel.Limits;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.backend.ShardRows;
+import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
-import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
-import kontor.kernel.port.Write;
-import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
-import kontor.kernel.shard.ShardRecord;
-import kontor.kernel.shard.ShardSnapshot;
-import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
-import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -53,7 +46,6 @@ import kontor.store.cassandra.query.StoredRows;
 import kontor.store.cassandra.shard.ShardPlans;
 import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.read.MessageReads;
-import kontor.store.cassandra.shard.read.Pruning;
 import kontor.store.cassandra.shard.read.RunReads;
 import kontor.store.cassandra.shard.read.ShardReads;
 import kontor.store.journal.JournalStore;
@@ -70,9 +62,6 @@ import org.slf4j.LoggerFactory;
 public final class CassandraStore extends BackendStore implements JournalStore {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
     private static final int PROGRESS_EVERY = 10_000;
-
-    /** The largest write of an entity, in a record that also holds a delivery to every other shard. */
-    private static final int MAX_WRITE = Limits.WRITE + Limits.RECORD / 2;
 
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
@@ -93,10 +82,11 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final Rebuild rebuild;
     private final EntityVerifier verifier;
     private final SchemaLock schemaLock;
-    private final ShardReads shardReads;
     private final MessageReads messageReads;
     private final RunReads runReads;
-    private final Pruning pruning;
+    private final Backend backend;
+
+    private record Ports(ShardWrites writes, ShardRows shardRows) implements Backend {}
 
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
     private volatile boolean inspected;
@@ -127,10 +117,11 @@ public final class CassandraStore extends BackendStore implements JournalStore {
         this.rebuild = new Rebuild(cql, nouns, unique);
         this.verifier = new EntityVerifier(cql, nouns, unique);
         this.schemaLock = new SchemaLock(cql);
-        this.shardReads = new ShardReads(cql, shards);
         this.messageReads = new MessageReads(cql);
         this.runReads = new RunReads(cql, shards);
-        this.pruning = new Pruning(cql, logs);
+        this.backend = new Ports(
+                new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
+                new ShardReads(cql, shards, runReads, logs, metrics));
     }
 
     /**
@@ -228,93 +219,11 @@ public final class CassandraStore extends BackendStore implements JournalStore {
         });
     }
 
-    // --- ownership
-
-    @Override
-    public CompletionStage<Long> own(int shard) {
-        return logs.own(shard);
-    }
-
-    @Override
-    public boolean owns(int shard, long epoch) {
-        return logs.owns(shard, epoch);
-    }
-
-    @Override
-    public CompletionStage<Boolean> stillOwns(int shard, long epoch) {
-        return logs.stillOwns(shard, epoch);
-    }
-
-    // --- writing
-
-    @Override
-    public CompletionStage<Void> write(Write write) {
-        return switch (write) {
-            case Stored stored ->
-                Cql.catching(() -> pendingEntityWrites.add(
-                        stored.noun(), stored.id(), writeToLog(stored.shard(), stored.epoch(), stored)));
-            case ShardRecord record -> Cql.catching(() -> writeToLog(record.shard(), record.epoch(), record));
-            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
-        };
-    }
-
-    private CompletionStage<Void> writeToLog(int shard, long epoch, Write write) {
-        // An unknown noun is refused here, before it can fail the other writes of an entry.
-        Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
-        long bytes = WriteSizes.of(write);
-        if (bytes > MAX_WRITE) {
-            throw CassandraLog.tooLarge(bytes);
-        }
-        metrics.admit(bytes);
-        return pendingWrites.add(logs.write(shard, epoch, write, bytes)
-                .whenComplete((_, failure) -> metrics.release(bytes, failure == null)));
-    }
-
-    @Override
-    public CompletionStage<Void> settled() {
-        return pendingWrites.settled();
-    }
-
     private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
-        return Cql.catching(() -> metrics.timeRead(request.get()));
+        return metrics.read(request);
     }
 
     // --- recovery
-
-    @Override
-    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return read(() -> shardReads.shard(shard, horizon));
-    }
-
-    @Override
-    public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return read(() -> runReads.parked(run));
-    }
-
-    @Override
-    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
-        return read(() -> runReads.parked(run, lastStep));
-    }
-
-    @Override
-    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return read(() -> shardReads.due(shard, after, until));
-    }
-
-    @Override
-    public CompletionStage<List<Waiting>> waiting(String type) {
-        return read(() -> shardReads.waiting(type));
-    }
-
-    @Override
-    public CompletionStage<List<String>> waitForms(String type) {
-        return read(() -> shardReads.waitForms(type));
-    }
-
-    @Override
-    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
-        return read(() -> shardReads.waitingAt(type, addresses));
-    }
 
     @Override
     public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
@@ -324,11 +233,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
         return read(() -> messageReads.arrived(type, equals, since, limit));
-    }
-
-    @Override
-    public CompletionStage<Map<String, Long>> openRuns() {
-        return read(runReads::openRuns);
     }
 
     // --- entities
@@ -469,16 +373,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<List<Integer>> shards() {
-        return read(shardReads::shards);
-    }
-
-    @Override
-    public CompletionStage<Long> sequence(int shard) {
-        return read(() -> shardReads.sequence(shard));
-    }
-
-    @Override
     public PlainJournal plain() {
         return journal;
     }
@@ -507,12 +401,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
         return read(() -> StoredRows.page(cql, noun, cursor));
-    }
-
-    /** Deletes old messages and runs in the shards that this node owns; each other node does so for its own. */
-    @Override
-    public CompletionStage<Long> prune(Instant before) {
-        return Cql.catching(() -> pruning.prune(before));
     }
 
     @Override
@@ -565,6 +453,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
 
     @Override
     protected Backend backend() {
-        return new Backend() {};
+        return backend;
     }
 }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -20,25 +19,19 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.backend.ShardRows;
+import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
-import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
-import kontor.kernel.port.Write;
-import kontor.kernel.port.WriteSizes;
-import kontor.kernel.rows.RowChanges;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
-import kontor.kernel.shard.ShardRecord;
-import kontor.kernel.shard.ShardSnapshot;
-import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
-import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -52,8 +45,6 @@ import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.MessageAndRunQueries;
 import kontor.store.embedded.query.RawRows;
 import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.query.RecoveryQueries;
-import kontor.store.embedded.query.WaitReads;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
@@ -64,7 +55,6 @@ import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
 import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.table.ClaimTable;
-import kontor.store.embedded.table.SqliteRowAccess;
 import kontor.store.embedded.table.TableLag;
 import kontor.store.embedded.table.VectorTable;
 import kontor.store.embedded.table.WriterTables;
@@ -80,7 +70,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
  */
 public final class EmbeddedStore extends BackendStore implements JournalStore {
-    private static final long EPOCH = 1;
     private final FolderLock lock;
     private final NounCatalog nouns;
     private final EmbeddedMetrics metrics;
@@ -94,6 +83,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     private final EmbeddingIndex embeddings;
     private final Housekeeping housekeeping;
     private final PlainJournal plain;
+    private final Backend backend;
 
     private EmbeddedStore(
             FolderLock lock,
@@ -119,6 +109,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
         this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
         this.plain = new DocumentJournal(new EmbeddedDocuments(writer, readers));
+        this.backend = ports();
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
     }
@@ -141,6 +132,13 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.embeddings = same.embeddings;
         this.housekeeping = same.housekeeping;
         this.plain = same.plain;
+        this.backend = ports();
+    }
+
+    private record Ports(ShardWrites writes, ShardRows shardRows) implements Backend {}
+
+    private Backend ports() {
+        return new Ports(new EmbeddedWrites(writer, nouns), new EmbeddedShardRows(readers, writer));
     }
 
     /**
@@ -238,74 +236,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         }
     }
 
-    // --- ownership
-
-    // The folder's lock is the fence: one process has every shard, in one epoch.
-    @Override
-    public CompletionStage<Long> own(int shard) {
-        return CompletableFuture.completedStage(EPOCH);
-    }
-
-    @Override
-    public boolean owns(int shard, long epoch) {
-        return epoch == EPOCH;
-    }
-
-    // --- writing
-
-    @Override
-    public CompletionStage<Void> write(Write write) {
-        int shard = switch (write) {
-            case Stored stored -> stored.shard();
-            case ShardRecord record -> record.shard();
-            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
-        };
-        return writer.submit(
-                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))),
-                WriteSizes.of(write));
-    }
-
-    @Override
-    public CompletionStage<Void> settled() {
-        return writer.submit(List.of(), 0);
-    }
-
     // --- recovery
-
-    @Override
-    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return readers.readInTransaction(db -> RecoveryQueries.shard(db, shard, horizon));
-    }
-
-    @Override
-    public CompletionStage<Optional<ActiveRun>> parked(String run) {
-        return readers.readById(run, db -> RecoveryQueries.run(db, run));
-    }
-
-    @Override
-    public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
-        return readers.readById(run, db -> RecoveryQueries.run(db, run, lastStep));
-    }
-
-    @Override
-    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return readers.read(db -> RecoveryQueries.due(db, shard, after, until));
-    }
-
-    @Override
-    public CompletionStage<List<Waiting>> waiting(String type) {
-        return readers.readById(TableLag.WAITS, db -> WaitReads.ofType(db, type));
-    }
-
-    @Override
-    public CompletionStage<List<String>> waitForms(String type) {
-        return readers.readById(TableLag.WAITS, db -> WaitReads.forms(db, type));
-    }
-
-    @Override
-    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
-        return readers.readById(TableLag.WAITS, db -> WaitReads.at(db, type, addresses));
-    }
 
     @Override
     public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
@@ -315,11 +246,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
         return readers.read(db -> MessageAndRunQueries.arrived(db, type, equals, since, limit));
-    }
-
-    @Override
-    public CompletionStage<Map<String, Long>> openRuns() {
-        return readers.read(RecoveryQueries::openRuns);
     }
 
     // --- entities
@@ -493,16 +419,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<List<Integer>> shards() {
-        return readers.read(db -> db.list("SELECT shard FROM k_shard ORDER BY shard", row -> row.getInt(1)));
-    }
-
-    @Override
-    public CompletionStage<Long> sequence(int shard) {
-        return readers.read(db -> db.number("SELECT sequence FROM k_shard WHERE shard = ?", shard));
-    }
-
-    @Override
     public PlainJournal plain() {
         return plain;
     }
@@ -546,11 +462,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<Long> prune(Instant before) {
-        return housekeeping.prune(before);
-    }
-
-    @Override
     public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
         return withTable(noun, table -> housekeeping.rebuild(table, progress));
     }
@@ -578,11 +489,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     @Override
     public @Nullable String trouble() {
         return writer.trouble();
-    }
-
-    @Override
-    public @Nullable KontorException diskFull() {
-        return writer.refusal();
     }
 
     @Override
@@ -615,6 +521,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
 
     @Override
     protected Backend backend() {
-        return new Backend() {};
+        return backend;
     }
 }

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Ids;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
@@ -70,5 +73,26 @@ public interface RetentionContract extends StoreUnderTest {
         ended(RunState.COMPLETED, null);
         assertThat(isGone(at(1))).isFalse();
         assertThat(isGone(at(2))).isTrue();
+    }
+
+    @Test
+    default void aMessageThatWaitsForItsRunsIsKept() {
+        write(StoreFixtures.created("x", "{'id':'x'}", 1, new Stored.Caused(message("caused", "x", 1), true)));
+        int shard = Ids.shard("x", StoreFixtures.SHARDS);
+        record(shard, 1, new ShardEvent.Accepted(message("new", "x", 600), List.of()));
+        assertThat(got(store().prune(at(500)))).isZero();
+        record(shard, 2, new ShardEvent.Dispatched("/events", "caused", List.of()));
+        assertThat(got(store().prune(at(500)))).isEqualTo(1);
+    }
+
+    @Test
+    default void pruningGoesOnBehindMoreThanABatchOfMessagesThatStay() {
+        var events = IntStream.range(0, 530).mapToObj(i -> {
+            var message = message("m-" + i, "x", i);
+            var runs = List.of(run("r-" + i, 2, message, i < 510 ? RunState.WAITING : RunState.COMPLETED, null));
+            return new ShardEvent.Accepted(message, runs);
+        });
+        record(2, 1, events.toArray(ShardEvent[]::new));
+        assertThat(got(store().prune(at(521)))).isEqualTo(10);
     }
 }

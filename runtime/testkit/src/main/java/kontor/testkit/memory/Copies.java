@@ -6,7 +6,7 @@ import kontor.kernel.message.Wire;
 final class Copies {
     private Copies() {}
 
-    static <T> T of(T value, Class<T> type) {
+    static <T> T of(T value, Class<? extends T> type) {
         return Wire.read(Wire.write(value, type), type);
     }
 }

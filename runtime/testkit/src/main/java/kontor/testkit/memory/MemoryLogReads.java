@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kontor.kernel.backend.Slot;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.PageItems;
@@ -13,7 +14,9 @@ import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
-import kontor.kernel.run.Retention;
+import kontor.kernel.port.Store.ScheduleRow;
+import kontor.kernel.port.Store.Tick;
+import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Matching;
@@ -126,20 +129,21 @@ final class MemoryLogReads {
                 .map(row -> new RunWithSteps(row.run, row.steps(), row.message.message.cause()));
     }
 
-    long prune(Instant before) {
-        long pruned = 0;
-        for (var logged : tables.messages.olderThan(before)) {
-            var open = logged.pending
-                    || logged.runs.stream().anyMatch(id -> {
-                        var row = tables.runs.get(id);
-                        return row != null && !Retention.isOver(row.run, before);
-                    });
-            if (!open) {
-                logged.runs.forEach(tables.runs::remove);
-                tables.messages.remove(logged);
-                pruned++;
-            }
-        }
-        return pruned;
+    List<ScheduleRow> schedules() {
+        return tables.slots
+                .all(Slot.Schedule.class)
+                .sorted(Comparator.comparing(Slot.Schedule::rule))
+                .map(slot -> schedule(slot.rule(), slot.schedule()))
+                .toList();
+    }
+
+    private ScheduleRow schedule(String rule, StoredSchedule schedule) {
+        var ticks = schedule.ticks().stream()
+                .map(one -> {
+                    var row = one.run() == null ? null : tables.runs.get(one.run());
+                    return new Tick(one.tick(), one.run(), row == null ? null : row.run.state());
+                })
+                .toList();
+        return new ScheduleRow(rule, schedule.paused(), ticks, schedule.skipped(), schedule.changes());
     }
 }

@@ -1,41 +1,39 @@
 package kontor.testkit.memory;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.backend.Slot;
+import kontor.kernel.backend.SlotAccess;
 import kontor.kernel.entity.Stored;
-import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.rows.RowAccess;
-import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.shard.EachState;
-import kontor.kernel.shard.ShardEvent;
-import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
-import kontor.kernel.shard.ShardSnapshot.OpenEach;
-import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /** A shard's rows in the tables in memory. */
-final class MemoryRows implements RowAccess<RuntimeException> {
+final class MemoryRows extends SlotAccess<RuntimeException> {
     private final MemoryTables tables;
-    private final int shard;
-    private final int shards;
-    private final MemoryShard own;
 
-    MemoryRows(MemoryTables tables, int shard, int shards) {
+    MemoryRows(MemoryTables tables, int shard) {
+        super(shard);
         this.tables = tables;
-        this.shard = shard;
-        this.shards = shards;
-        this.own = tables.shard(shard);
     }
 
     @Override
-    public Head head() {
-        return new Head(own.sequence, own.epoch);
+    protected <T extends Slot> @Nullable T slot(Class<T> kind, String name) {
+        return tables.slots.get(shard, kind, name);
+    }
+
+    @Override
+    protected void putSlot(String name, Slot slot) {
+        tables.slots.put(shard, name, slot);
+    }
+
+    @Override
+    protected void deleteSlot(Class<? extends Slot> kind, String name) {
+        tables.slots.delete(shard, kind, name);
     }
 
     @Override
@@ -71,17 +69,6 @@ final class MemoryRows implements RowAccess<RuntimeException> {
     }
 
     @Override
-    public StoredSchedule schedule(String rule) {
-        return tables.schedules.get(rule);
-    }
-
-    @Override
-    public void putHead(Head head) {
-        own.sequence = head.sequence();
-        own.epoch = head.epoch();
-    }
-
-    @Override
     public void putEntity(Stored stored, boolean overwritten) {
         tables.entities.apply(stored);
         if (stored.after().deleted()) {
@@ -91,7 +78,8 @@ final class MemoryRows implements RowAccess<RuntimeException> {
 
     @Override
     public void addCaused(Stored.Caused caused) {
-        tables.messages.append(caused.message(), Ids.shard(caused.message().subject(), shards), caused.pending());
+        tables.messages.append(
+                caused.message(), Ids.shard(caused.message().subject(), tables.shards), caused.pending());
     }
 
     @Override
@@ -115,70 +103,5 @@ final class MemoryRows implements RowAccess<RuntimeException> {
     @Override
     public void putSteps(String run, Collection<StepRecord> steps) {
         tables.runs.steps(run, steps);
-    }
-
-    @Override
-    public void putWatermark(int from, long sequence) {
-        own.taken.merge(from, sequence, Math::max);
-    }
-
-    @Override
-    public void putEnvelope(ShardEvent.Posted posted) {
-        own.posted(posted);
-    }
-
-    @Override
-    public void deleteEnvelopes(int to, long upTo) {
-        own.delivered(to, upTo);
-    }
-
-    @Override
-    public void putDelayed(Message message, Instant due) {
-        own.delayed.put(message.id(), new DelayedMessage(Copies.of(message, Message.class), due));
-    }
-
-    @Override
-    public void deleteDelayed(String message) {
-        own.delayed.remove(message);
-    }
-
-    @Override
-    public void putWait(ShardEvent.Awaiting wait) {
-        tables.waits.put(wait.run() + "." + wait.step(), wait.in(shard));
-    }
-
-    @Override
-    public void fileWait(String run, int step, WaitAddress address) {
-        tables.waits.computeIfPresent(run + "." + step, (_, wait) -> wait.address() == null ? wait.at(address) : wait);
-    }
-
-    @Override
-    public void deleteWait(String run, int step) {
-        tables.waits.remove(run + "." + step);
-    }
-
-    @Override
-    public void putEach(String run, int step, EachState state) {
-        own.each.put(run + "." + step, new OpenEach(run, step, Copies.of(state, EachState.class)));
-    }
-
-    @Override
-    public void deleteEach(String run, int step) {
-        own.each.remove(run + "." + step);
-    }
-
-    @Override
-    public void putFlow(FlowRow row) {
-        own.flow.put(row.name(), Copies.of(row, FlowRow.class));
-    }
-
-    @Override
-    public void deleteFlow(String name) {
-        own.flow.remove(name);
-    }
-
-    @Override
-    public void putSchedule(String rule, StoredSchedule schedule) {
-        tables.schedules.put(shard, rule, schedule);
     }
 }

@@ -1,34 +1,39 @@
 package kontor.testkit.memory;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.TreeMap;
-import kontor.kernel.port.Store.Waiting;
-import kontor.kernel.port.Write;
-import kontor.kernel.rows.RowChanges;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import kontor.sdk.KontorException;
 
-/** All tables. */
+/** All tables, and their lock. */
 final class MemoryTables {
     final MessageLog messages = new MessageLog();
     final RunRows runs = new RunRows();
     final EntityRows entities = new EntityRows();
-    final Schedules schedules = new Schedules();
+    final SlotRows slots = new SlotRows();
     final UniqueRows unique = new UniqueRows();
     final EmbeddingRows embeddings = new EmbeddingRows();
-    final Map<String, Waiting> waits = new LinkedHashMap<>();
-    private final Map<Integer, MemoryShard> shards = new TreeMap<>();
-    private final int count;
+    final int shards;
 
     MemoryTables(int shards) {
-        this.count = shards;
+        this.shards = shards;
     }
 
-    MemoryShard shard(int shard) {
-        return shards.computeIfAbsent(shard, _ -> new MemoryShard());
+    /** Runs an action under the lock. A refusal fails its stage. */
+    synchronized <T> CompletionStage<T> now(Supplier<T> action) {
+        try {
+            return CompletableFuture.completedFuture(action.get());
+        } catch (KontorException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
-    void write(int shard, long epoch, Write write) {
-        shard(shard).fence(shard, epoch);
-        RowChanges.apply(write, new MemoryRows(this, shard, count));
+    // CompletionStage<Void> has only null to complete with.
+    @SuppressWarnings("NullAway")
+    CompletionStage<Void> done(Runnable action) {
+        return now(() -> {
+            action.run();
+            return null;
+        });
     }
 }

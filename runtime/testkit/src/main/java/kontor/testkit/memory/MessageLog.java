@@ -1,6 +1,5 @@
 package kontor.testkit.memory;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,11 +65,5 @@ final class MessageLog {
     /** Messages before a position, newest first. */
     Iterable<Row> before(long position) {
         return byPosition.headMap(position, false).descendingMap().values();
-    }
-
-    List<Row> olderThan(Instant time) {
-        return byPosition.values().stream()
-                .filter(logged -> logged.message.accepted().isBefore(time))
-                .toList();
     }
 }

@@ -33,8 +33,11 @@ final class RunRows {
             this.message = message;
         }
 
-        ActiveRun active() {
-            return new ActiveRun(run, message.message, steps());
+        ActiveRun active(int lastStep) {
+            return new ActiveRun(
+                    run,
+                    message.message,
+                    steps().stream().filter(step -> step.index() <= lastStep).toList());
         }
 
         List<StepRecord> steps() {

@@ -3,16 +3,9 @@ package kontor.testkit.memory;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
-/** The refusals of a fenced write and of an invalid cursor. */
+/** The refusal of an invalid cursor. */
 final class StoreErrors {
     private StoreErrors() {}
-
-    static KontorException fenced(int shard, long epoch, long given) {
-        return new KontorException(
-                Code.FENCED,
-                "shard " + shard + " is owned in epoch " + epoch + " by another node; a write came from epoch "
-                        + given);
-    }
 
     static KontorException cursor(String cursor) {
         return new KontorException(

@@ -7,9 +7,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.cassandra.cql.Cql;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the store's metrics, limits the size of waiting writes, and tracks how long requests go unanswered. */
@@ -108,8 +110,12 @@ public final class CassandraMetrics {
                         + " s; writes wait, and nothing that was acknowledged is lost";
     }
 
-    /** Measures the duration of a read. */
-    public <T> CompletionStage<T> timeRead(CompletionStage<T> request) {
+    /** Starts a read and measures its duration. A refusal that it throws fails its stage. */
+    public <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
+        return Cql.catching(() -> timeRead(request.get()));
+    }
+
+    private <T> CompletionStage<T> timeRead(CompletionStage<T> request) {
         long from = System.nanoTime();
         return request.whenComplete((_, _) -> {
             long nanos = System.nanoTime() - from;

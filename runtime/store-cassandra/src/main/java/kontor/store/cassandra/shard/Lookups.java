@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.backend.PageCounts;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
@@ -23,7 +24,6 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.shard.MessagePlans.Location;
-import kontor.store.cassandra.shard.PagePlans.Counts;
 
 /** Reads the data needed to plan a batch: whether its messages are already stored, and the runs that are not cached. */
 final class Lookups {
@@ -70,7 +70,7 @@ final class Lookups {
             List<StoredRun> runs,
             List<RunStep> steps,
             Map<String, Instant> delayed,
-            Map<Long, Counts> pages) {
+            Map<Long, PageCounts> pages) {
         static final Result NOTHING = new Result(Map.of(), List.of(), List.of(), Map.of(), Map.of());
     }
 
@@ -239,7 +239,7 @@ final class Lookups {
 
     // When a run of an each page is retried after all runs of the page have ended, the page's counts are no longer
     // stored, and are computed from the runs.
-    private CompletionStage<Map<Long, Counts>> pages(List<StoredRun> found) {
+    private CompletionStage<Map<Long, PageCounts>> pages(List<StoredRun> found) {
         var closed = new ArrayList<Long>();
         for (var stored : found) {
             if (reopened.contains(stored.run().id()) && !pages.isOpen(stored.position())) {
@@ -247,22 +247,18 @@ final class Lookups {
             }
         }
         return Parallel.all(new LinkedHashSet<>(closed), this::counts).thenApply(counts -> {
-            var result = new HashMap<Long, Counts>();
+            var result = new HashMap<Long, PageCounts>();
             counts.forEach(result::putAll);
             return result;
         });
     }
 
-    private CompletionStage<Map<Long, Counts>> counts(long position) {
+    private CompletionStage<Map<Long, PageCounts>> counts(long position) {
         return cql.all(PAGE_RUNS, Position.bucket(position), ShardTables.feedPartition(shard), position)
                 .thenCompose(rows -> runs(
                         rows.stream().map(row -> ShardTables.string(row, "run")).toList()))
-                .thenApply(stored -> {
-                    var counts = Counts.NONE;
-                    for (var one : stored) {
-                        counts = counts.plus(one.run(), 1);
-                    }
-                    return Map.of(position, counts);
-                });
+                .thenApply(stored -> Map.of(
+                        position,
+                        PageCounts.of(stored.stream().map(StoredRun::run).toList())));
     }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import kontor.kernel.backend.Pruning.RunEnd;
+import kontor.kernel.backend.Recovery;
 import kontor.kernel.message.Wire;
-import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -149,12 +150,13 @@ final class RunPlans {
         }
     }
 
-    /** Returns whether all of these runs ended long enough ago to be pruned. */
-    boolean areExpired(List<String> runs, Instant before) {
-        return runs.stream().allMatch(run -> {
-            var one = cache.get(run);
-            return one == null || Retention.isOver(one.run, before);
-        });
+    /** Returns the ends of those of these runs that exist. */
+    List<RunEnd> ends(List<String> runs) {
+        return runs.stream()
+                .map(cache::get)
+                .filter(Objects::nonNull)
+                .map(one -> new RunEnd(one.run))
+                .toList();
     }
 
     /** Deletes a run that has ended. */
@@ -234,7 +236,7 @@ final class RunPlans {
 
     private void updateActive(CachedRun one) {
         var state = one.run.state();
-        if (state == RunState.RUNNING || state == RunState.BLOCKED) {
+        if (Recovery.isAwake(one.run)) {
             slots.put(SlotKind.RUN, one.run.id(), one.position, 2L * one.n + (state == RunState.BLOCKED ? 1 : 0));
         } else {
             slots.remove(SlotKind.RUN, one.run.id());

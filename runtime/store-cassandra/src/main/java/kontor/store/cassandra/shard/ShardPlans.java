@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import kontor.kernel.backend.Pruning;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
@@ -286,12 +287,11 @@ public final class ShardPlans implements WritePlanner, RowAccess<RuntimeExceptio
 
     // --- old messages
 
-    /** Deletes old messages, except those whose runs are open, ended recently, or have not started yet. */
     private void prune(PruneRequest request) {
         long deleted = 0;
         for (var candidate : request.candidates()) {
-            if (!messages.isPending(MessagePlans.identity(candidate.source(), candidate.id()))
-                    && runs.areExpired(candidate.runs(), request.before())) {
+            if (Pruning.allows(
+                    isPending(candidate.source(), candidate.id()), runs.ends(candidate.runs()), request.before())) {
                 messages.drop(candidate);
                 candidate.runs().forEach(runs::drop);
                 deleted++;

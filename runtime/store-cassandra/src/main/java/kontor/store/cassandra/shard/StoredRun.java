@@ -3,6 +3,7 @@ package kontor.store.cassandra.shard;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.Objects;
+import kontor.kernel.backend.Recovery;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
@@ -38,16 +39,10 @@ public record StoredRun(RunRecord run, long position, int n, String type) {
         return Wire.write(run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), null), RunRecord.class);
     }
 
-    static boolean isSuspended(RunState state) {
-        return switch (state) {
-            case SLEEPING, WAITING, RETRYING -> true;
-            case RUNNING, BLOCKED, COMPLETED, FAILED, REFUSED, CANCELLED -> false;
-        };
-    }
-
     /** Returns when a suspended run is due, or null if it is not suspended or has no wake-up time. */
     static @Nullable Instant due(RunRecord run) {
-        return isSuspended(run.state()) ? run.wakeAt() : null;
+        var timer = Recovery.timer(run);
+        return timer == null ? null : timer.at();
     }
 
     /** Returns whether a state is written to the list of runs. Running and completed are not: most runs have them. */

@@ -1,7 +1,6 @@
 package kontor.store.embedded.maintenance;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import kontor.kernel.entity.UniqueValues;
 import kontor.sdk.KontorException;
@@ -23,14 +21,13 @@ import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.UniqueFields;
-import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.table.ClaimTable;
 import kontor.store.journal.JournalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs long jobs in the background: pruning, rebuilding, backups and verification. Their changes are written in small pages, so that
+ * Runs long jobs in the background: rebuilding, backups and verification. Their changes are written in small pages, so that
  * other writes are not held up.
  */
 public final class Housekeeping {
@@ -73,42 +70,6 @@ public final class Housekeeping {
 
     private void write(TableChange change) throws InterruptedException, ExecutionException {
         writer.submitUnlogged(change).toCompletableFuture().get();
-    }
-
-    // --- prune
-
-    public CompletionStage<Long> prune(Instant before) {
-        return inBackground(() -> {
-            long pruned = 0;
-            long position = 0;
-            while (true) {
-                long from = position;
-                var page = readers.read(db -> MessagePruning.candidates(db, from, before, PAGE))
-                        .get();
-                if (page.isEmpty()) {
-                    reclaimSpace();
-                    return pruned;
-                }
-                position = page.getLast().position();
-                var deleted = new AtomicLong();
-                write(tables -> deleted.set(MessagePruning.delete(tables, page, before)));
-                pruned += deleted.get();
-            }
-        });
-    }
-
-    /** Returns the disk space of deleted rows to the file system. */
-    private void reclaimSpace() throws InterruptedException, ExecutionException {
-        var pages = new AtomicLong();
-        long all = 0;
-        do {
-            write(tables -> pages.set(Vacuum.reclaim(tables.db)));
-            all += pages.get();
-        } while (pages.get() > 0);
-        if (all > 0) {
-            writer.checkpointSoon();
-            LOG.info("{} MiB of disk space were reclaimed", all * Sqlite.PAGE_BYTES >> 20);
-        }
     }
 
     // --- rebuild

@@ -2,58 +2,103 @@ package kontor.store.embedded.maintenance;
 
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import kontor.kernel.run.Retention;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import kontor.kernel.backend.OldMessages;
+import kontor.kernel.backend.Pruning;
+import kontor.kernel.backend.Pruning.RunEnd;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.WriterTables;
+import org.jspecify.annotations.Nullable;
 
-/** Deletes old messages with their runs. */
-final class MessagePruning {
-    private MessagePruning() {}
+/** Scans old messages by position. A reader leaves out those that stay, so that the writer has no work with them. */
+public final class MessagePruning implements OldMessages<Long> {
+    // The newest message is retained, because the next position is derived from it.
+    private static final String NEXT =
+            "position > ? AND accepted < ? AND position < (SELECT max(position) FROM k_message)"
+                    + " ORDER BY position LIMIT ?";
+    private static final String LISTED = "position IN (SELECT value FROM json_each(?))";
 
-    /** An old message and the row numbers of its runs. */
-    record Candidate(long position, long firstRun, long runs) {}
+    private final ReaderPool readers;
+    private final LogWriter writer;
+    private final Instant before;
+    private long position;
 
-    /** Returns the messages after a position that can be deleted, as far as a reader can tell. */
-    static List<Candidate> candidates(SqlConnection db, long after, Instant before, int limit) throws SQLException {
-        // The newest message is retained, because the next position is derived from it.
-        return db.list(
-                "SELECT position, first_run, runs FROM k_message m WHERE position > ?1 AND accepted < ?2 AND pending IS NULL"
-                        + " AND position < (SELECT max(position) FROM k_message) AND " + OVER
-                        + " ORDER BY position LIMIT ?4",
-                row -> new Candidate(row.getLong(1), row.getLong(2), row.getLong(3)),
-                after,
-                TimeColumns.of(before),
-                TimeColumns.of(Retention.ofFailed(before)),
-                limit);
+    /** A message and its runs, whose rows are consecutive. */
+    private record Old(long position, boolean pending, long firstRun, long lastRun, List<RunEnd> runs) {}
+
+    public MessagePruning(ReaderPool readers, LogWriter writer, Instant before) {
+        this.readers = readers;
+        this.writer = writer;
+        this.before = before;
     }
 
-    // Retention.isOver, for all runs of a message.
-    private static final String OVER = "NOT EXISTS (SELECT 1 FROM k_run r"
-            + " WHERE r.run BETWEEN m.first_run AND m.first_run + m.runs - 1"
-            + " AND (r.state NOT IN ('completed', 'failed', 'refused', 'cancelled')"
-            + " OR coalesce(r.ended, r.started) >= CASE r.state WHEN 'failed' THEN ?3 ELSE ?2 END))";
+    @Override
+    public CompletionStage<Batch<Long>> next(int limit) {
+        return readers.read(db -> read(db, NEXT, position, TimeColumns.of(before), limit))
+                .thenApply(found -> {
+                    position = found.isEmpty() ? position : found.getLast().position();
+                    return new Batch<>(
+                            allowed(found).stream().map(Old::position).toList(), found.size() < limit);
+                });
+    }
 
-    /** Deletes the candidates whose runs are still over: a run may have been retried in the meantime. */
-    static long delete(WriterTables tables, List<Candidate> old, Instant before) throws SQLException {
-        long gone = 0;
-        for (var one : old) {
-            long deleted = tables.db.update(
-                    "DELETE FROM k_message AS m WHERE position = ?1 AND pending IS NULL AND " + OVER,
-                    one.position(),
-                    TimeColumns.of(before),
-                    TimeColumns.of(Retention.ofFailed(before)));
-            if (deleted > 0 && one.runs() > 0) {
-                long last = one.firstRun() + one.runs() - 1;
-                tables.db.update("DELETE FROM k_step WHERE run BETWEEN ? AND ?", one.firstRun(), last);
-                tables.db.update("DELETE FROM k_run WHERE run BETWEEN ? AND ?", one.firstRun(), last);
+    @Override
+    public CompletionStage<Long> delete(List<Long> positions) {
+        var deleted = new AtomicLong();
+        return writer.submitUnlogged(tables -> deleted.set(delete(tables, positions)))
+                .thenApply(_ -> deleted.get());
+    }
+
+    private long delete(WriterTables tables, List<Long> positions) throws SQLException {
+        var gone = allowed(read(tables.db, LISTED, positions.toString()));
+        for (var one : gone) {
+            tables.db.update("DELETE FROM k_message WHERE position = ?", one.position());
+            if (!one.runs().isEmpty()) {
+                tables.db.update("DELETE FROM k_step WHERE run BETWEEN ? AND ?", one.firstRun(), one.lastRun());
+                tables.db.update("DELETE FROM k_run WHERE run BETWEEN ? AND ?", one.firstRun(), one.lastRun());
             }
-            gone += deleted;
         }
-        if (gone > 0) {
-            tables.runs.clearCache();
-        }
-        return gone;
+        tables.runs.clearCache();
+        return gone.size();
+    }
+
+    private List<Old> allowed(List<Old> found) {
+        return found.stream()
+                .filter(one -> Pruning.allows(one.pending(), one.runs(), before))
+                .toList();
+    }
+
+    private static List<Old> read(SqlConnection db, String which, @Nullable Object... values) throws SQLException {
+        var found = new LinkedHashMap<Long, Old>();
+        db.list(
+                "SELECT m.*, r.state, r.started, r.ended FROM (SELECT position, pending, first_run, first_run + runs - 1 AS last_run"
+                        + " FROM k_message WHERE " + which + ") m"
+                        + " LEFT JOIN k_run r ON r.run BETWEEN m.first_run AND m.last_run ORDER BY m.position",
+                row -> {
+                    var read = new Old(
+                            row.getLong(1), row.getBoolean(2), row.getLong(3), row.getLong(4), new ArrayList<>());
+                    var runs = found.computeIfAbsent(read.position(), _ -> read).runs();
+                    var state = row.getString(5);
+                    if (state != null) {
+                        runs.add(new RunEnd(
+                                RowMappers.state(state), TimeColumns.readRequired(row, 6), TimeColumns.read(row, 7)));
+                    }
+                    return read;
+                },
+                values);
+        return List.copyOf(found.values());
+    }
+
+    @Override
+    public CompletionStage<?> finish() {
+        return Vacuum.reclaim(writer, 0);
     }
 }

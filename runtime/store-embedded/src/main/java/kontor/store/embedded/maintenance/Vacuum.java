@@ -2,7 +2,11 @@ package kontor.store.embedded.maintenance;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import kontor.store.embedded.Settings;
+import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.sqlite.DiskErrors;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
@@ -47,6 +51,22 @@ final class Vacuum {
                     free * Sqlite.PAGE_BYTES >> 20,
                     file);
         }
+    }
+
+    /** Returns the free pages to the file system, in addition to those that are {@code done}, and returns the number of all. */
+    static CompletionStage<Long> reclaim(LogWriter writer, long done) {
+        var pages = new AtomicLong();
+        // Never on the caller's stack, which would grow with each transaction that is already committed.
+        return writer.submitUnlogged(tables -> pages.set(reclaim(tables.db))).thenComposeAsync(_ -> {
+            if (pages.get() > 0) {
+                return reclaim(writer, done + pages.get());
+            }
+            if (done > 0) {
+                writer.checkpointSoon();
+                LOG.info("{} MiB of disk space were reclaimed", done * Sqlite.PAGE_BYTES >> 20);
+            }
+            return CompletableFuture.completedStage(done);
+        });
     }
 
     /** Reclaims some pages within a transaction, and returns how many. */

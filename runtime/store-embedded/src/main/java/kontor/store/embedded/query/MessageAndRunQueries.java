@@ -264,7 +264,7 @@ public final class MessageAndRunQueries {
         }
         var run = found.get().getValue();
         return Optional.of(new RunWithSteps(
-                run.run(), RecoveryQueries.steps(db, found.get().getKey()), run.cause()));
+                run.run(), ShardQueries.steps(db, found.get().getKey(), Integer.MAX_VALUE), run.cause()));
     }
 
     public static List<ScheduleRow> schedules(SqlConnection db) throws SQLException {

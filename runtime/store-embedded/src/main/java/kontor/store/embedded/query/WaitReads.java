@@ -21,7 +21,7 @@ public final class WaitReads {
     private WaitReads() {}
 
     static List<Waiting> ofShard(SqlConnection db, int shard) throws SQLException {
-        return db.list(WAITS + "WHERE w.shard = ?" + ORDER, WaitReads::waiting, shard);
+        return db.list(WAITS + "WHERE w.shard = ?", WaitReads::waiting, shard);
     }
 
     public static List<Waiting> ofType(SqlConnection db, String type) throws SQLException {

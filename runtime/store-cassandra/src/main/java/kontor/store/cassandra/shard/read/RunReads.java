@@ -96,18 +96,11 @@ public final class RunReads {
                         details.message() == null ? null : details.message().cause())));
     }
 
-    public CompletionStage<Optional<ActiveRun>> parked(String id) {
-        return active(details(id));
-    }
-
     /** Reads a run with its steps up to an index. The run's own row precedes them. */
     public CompletionStage<Optional<ActiveRun>> parked(String id, int lastStep) {
-        return active(details(cql.all(WHOLE + " AND step <= ?", id, lastStep)));
-    }
-
-    private static CompletionStage<Optional<ActiveRun>> active(CompletionStage<Optional<RunDetails>> read) {
-        return read.thenApply(
-                found -> found.filter(details -> details.message() != null).map(RunDetails::active));
+        return details(cql.all(WHOLE + " AND step <= ?", id, lastStep))
+                .thenApply(found ->
+                        found.filter(details -> details.message() != null).map(RunDetails::active));
     }
 
     /** Reads a run with its steps and its message. */

@@ -5,15 +5,22 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.backend.OldMessages;
+import kontor.kernel.backend.ShardRows;
+import kontor.kernel.backend.Slot;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -21,28 +28,29 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.rows.StoredSchedule;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
-import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
-import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
-import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.kernel.where.WaitAddress;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Parallel;
+import kontor.store.cassandra.log.CassandraMetrics;
+import kontor.store.cassandra.log.ShardLogs;
 import kontor.store.cassandra.shard.DuePlans;
 import kontor.store.cassandra.shard.MessagePlans.Location;
-import kontor.store.cassandra.shard.PagePlans.Counts;
+import kontor.store.cassandra.shard.PagePlans;
 import kontor.store.cassandra.shard.ShardPlans;
 import kontor.store.cassandra.shard.ShardSlices;
 import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.SlotKind;
 import kontor.store.cassandra.shard.WaitPlans;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a shard's state for its recovery, its due timers, and the runs that wait for a message. */
-public final class ShardReads {
+public final class ShardReads implements ShardRows {
     private static final String DUE = "second, nano, kind, id, body";
     private static final Comparator<Waiting> BY_RUN =
             Comparator.comparing(Waiting::run).thenComparingInt(Waiting::step);
@@ -51,113 +59,96 @@ public final class ShardReads {
     private final int shards;
     private final RunReads runs;
     private final MessageReads messages;
+    private final MessagePruning pruning;
+    private final CassandraMetrics metrics;
 
     /** A row of {@code k_shard}. */
     private record SlotRow(SlotKind kind, String name, long n, long m, byte[] body) {
-        static Optional<SlotRow> of(Row row) {
-            var kind = SlotKind.of(row.getInt("kind"));
-            var name = ShardTables.string(row, "name");
-            return kind == null || name.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new SlotRow(
+        static List<SlotRow> of(List<Row> rows) {
+            var used = new ArrayList<SlotRow>();
+            for (var row : rows) {
+                var kind = SlotKind.of(row.getInt("kind"));
+                var name = ShardTables.string(row, "name");
+                if (kind != null && !name.isEmpty()) {
+                    used.add(new SlotRow(
                             kind, name, row.getLong("n"), row.getLong("m"), ShardTables.bytes(row, "body")));
+                }
+            }
+            return used;
+        }
+
+        /** Returns null for the kinds that only lead to other tables, or that a recovery does not need. */
+        @Nullable
+        Slot slot() {
+            return switch (kind) {
+                case HEAD -> name.equals(ShardPlans.HEAD) ? new Slot.Head(n, m) : null;
+                case LANE -> new Slot.Lane(Integer.parseInt(name), n, m);
+                case OUTBOX -> new Slot.Posted(new Outgoing((int) n, m, Wire.read(body, Envelope.class)));
+                case WAIT -> new Slot.Wait(Wire.read(body, Waiting.class));
+                case EACH -> {
+                    var run = WaitPlans.run(name);
+                    int step = Integer.parseInt(name.substring(run.length() + 1));
+                    yield new Slot.Each(new OpenEach(run, step, Wire.read(body, EachState.class)));
+                }
+                case FLOW -> new Slot.Flow(Wire.read(body, FlowRow.class));
+                case SCHEDULE -> new Slot.Schedule(name, Wire.read(body, StoredSchedule.class));
+                case OPEN, DUE, PENDING, RUN, PAGE -> null;
+            };
         }
     }
 
-    /** The data in other tables that a shard's own rows refer to. */
-    private record ReferencedRows(
-            List<ActiveRun> active, List<Message> pending, List<OpenPage> pages, List<ScheduleState> schedules) {}
-
-    public ShardReads(Cql cql, int shards) {
+    public ShardReads(Cql cql, int shards, RunReads runs, ShardLogs logs, CassandraMetrics metrics) {
         this.cql = cql;
         this.shards = shards;
-        this.runs = new RunReads(cql, shards);
+        this.runs = runs;
         this.messages = new MessageReads(cql);
+        this.pruning = new MessagePruning(cql, logs);
+        this.metrics = metrics;
     }
 
     // --- recovery
 
-    public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return ShardSlices.own(cql, shard).thenCompose(rows -> {
-            var own = rows.stream().map(SlotRow::of).flatMap(Optional::stream).toList();
-            return due(shard, buckets(own), Instant.MIN, horizon)
-                    .thenCompose(due -> referenced(own, due).thenApply(parts -> snapshot(shard, own, due, parts)));
-        });
+    @Override
+    public CompletionStage<StoredShard> read(int shard, Instant horizon) {
+        return metrics.read(() -> ShardSlices.own(cql, shard)
+                .thenApply(SlotRow::of)
+                .thenCompose(own -> timers(shard, own, Instant.MIN, horizon).thenCompose(timers -> read(own, timers))));
     }
 
-    private static List<SlotRow> of(SlotKind kind, List<SlotRow> own) {
-        return own.stream().filter(row -> row.kind() == kind).toList();
-    }
-
-    private CompletionStage<ReferencedRows> referenced(List<SlotRow> own, List<Due> due) {
-        var awake = new LinkedHashSet<String>();
-        of(SlotKind.RUN, own).forEach(row -> awake.add(row.name()));
-        due.stream().map(Due::run).filter(Objects::nonNull).forEach(awake::add);
-        var active = active(awake);
-        var pending = pending(of(SlotKind.PENDING, own));
-        var pages = pages(of(SlotKind.PAGE, own));
-        var schedules = Parallel.all(of(SlotKind.SCHEDULE, own), this::schedule);
-        return active.thenCombine(pending, (one, two) -> new ReferencedRows(one, two, List.of(), List.of()))
-                .thenCombine(
-                        pages,
-                        (partial, more) -> new ReferencedRows(partial.active(), partial.pending(), more, List.of()))
-                .thenCombine(
-                        schedules,
-                        (partial, more) ->
-                                new ReferencedRows(partial.active(), partial.pending(), partial.pages(), more));
-    }
-
-    private static ShardSnapshot snapshot(int shard, List<SlotRow> own, List<Due> due, ReferencedRows parts) {
-        var posted = new HashMap<Integer, Long>();
-        var taken = new HashMap<Integer, Long>();
-        for (var row : of(SlotKind.LANE, own)) {
-            var peer = Integer.parseInt(row.name());
-            if (row.n() > 0) {
-                taken.put(peer, row.n());
-            }
-            if (row.m() > 0) {
-                posted.put(peer, row.m());
+    /** Reads the rows to which a shard's own rows and its timers refer, all at once. A timer does not say why its run waits. */
+    private CompletionStage<StoredShard> read(List<SlotRow> own, List<Due> timers) {
+        var slots = new ArrayList<>(
+                own.stream().map(SlotRow::slot).filter(Objects::nonNull).toList());
+        var needed =
+                new LinkedHashSet<>(of(SlotKind.RUN, own).map(SlotRow::name).toList());
+        for (var timer : timers) {
+            if (timer.message() == null) {
+                needed.add(timer.run());
+            } else {
+                slots.add(new Slot.Delayed(new DelayedMessage(timer.message(), timer.at())));
             }
         }
-        return new ShardSnapshot(
-                shard,
-                of(SlotKind.HEAD, own).stream()
-                        .filter(row -> row.name().equals(ShardPlans.HEAD))
-                        .mapToLong(SlotRow::n)
-                        .findFirst()
-                        .orElse(0),
-                parts.active(),
-                parts.pending(),
-                of(SlotKind.OUTBOX, own).stream()
-                        .map(row -> new Outgoing((int) row.n(), row.m(), Wire.read(row.body(), Envelope.class)))
-                        .sorted(Comparator.comparingInt(Outgoing::to).thenComparingLong(Outgoing::sequence))
-                        .toList(),
-                posted,
-                taken,
-                delayed(due),
-                of(SlotKind.EACH, own).stream()
-                        .map(ShardReads::each)
-                        .sorted(Comparator.comparing(OpenEach::run).thenComparingInt(OpenEach::step))
-                        .toList(),
-                parts.schedules(),
-                of(SlotKind.WAIT, own).stream()
-                        .map(row -> Wire.read(row.body(), Waiting.class))
-                        .sorted(BY_RUN)
-                        .toList(),
-                parts.pages(),
-                of(SlotKind.FLOW, own).stream()
-                        .map(row -> Wire.read(row.body(), FlowRow.class))
-                        .toList(),
-                // A timer's slot does not say why its run waits.
-                List.of());
+        var active = active(needed).toCompletableFuture();
+        var pending = messages(of(SlotKind.PENDING, own), SlotRow::n, (_, message) -> message);
+        var pages = messages(
+                of(SlotKind.PAGE, own),
+                row -> Long.parseLong(row.name()),
+                (row, message) -> PagePlans.counts(row.n(), row.m()).page(message));
+        var ticked = ticked(slots).toCompletableFuture();
+        return CompletableFuture.allOf(active, pending, pages, ticked)
+                .thenApply(_ ->
+                        new StoredShard(slots, active.join(), List.of(), pending.join(), pages.join(), ticked.join()));
+    }
+
+    private static Stream<SlotRow> of(SlotKind kind, List<SlotRow> own) {
+        return own.stream().filter(row -> row.kind() == kind);
     }
 
     private CompletionStage<List<ActiveRun>> active(Collection<String> ids) {
         return Parallel.all(ids, runs::details)
                 .thenApply(found -> found.stream()
                         .flatMap(Optional::stream)
-                        .filter(details -> details.message() != null
-                                && !details.stored().run().state().ended())
+                        .filter(details -> details.message() != null)
                         .sorted(Comparator.comparingLong((RunReads.RunDetails details) ->
                                         details.stored().position())
                                 .thenComparingInt(details -> details.stored().n()))
@@ -165,90 +156,49 @@ public final class ShardReads {
                         .toList());
     }
 
-    private CompletionStage<List<Message>> pending(List<SlotRow> rows) {
-        var places = rows.stream()
-                .map(row -> new Location(row.n(), ShardTables.text(row.body())))
-                .sorted(Comparator.comparingLong(Location::position))
-                .toList();
-        return Parallel.all(places, messages::at)
-                .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
+    /** Reads the messages of rows that hold a position and a type, oldest first. */
+    private <T> CompletableFuture<List<T>> messages(
+            Stream<SlotRow> rows, ToLongFunction<SlotRow> position, BiFunction<SlotRow, Message, T> result) {
+        return Parallel.all(
+                        rows.sorted(Comparator.comparingLong(position)).toList(),
+                        row -> messages.at(new Location(position.applyAsLong(row), ShardTables.text(row.body())))
+                                .thenApply(found -> found.map(message -> result.apply(row, message))))
+                .thenApply(found -> found.stream().flatMap(Optional::stream).toList())
+                .toCompletableFuture();
     }
 
-    private CompletionStage<List<OpenPage>> pages(List<SlotRow> rows) {
-        var sorted = rows.stream()
-                .sorted(Comparator.comparingLong(row -> Long.parseLong(row.name())))
+    private CompletionStage<Map<String, RunState>> ticked(List<Slot> slots) {
+        var states = new ConcurrentHashMap<String, RunState>();
+        var ids = slots.stream()
+                .map(slot -> slot instanceof Slot.Schedule(var _, var schedule) ? schedule.run() : null)
+                .filter(Objects::nonNull)
                 .toList();
         return Parallel.all(
-                        sorted,
-                        row -> messages.at(new Location(Long.parseLong(row.name()), ShardTables.text(row.body())))
-                                .thenApply(found -> found.map(message -> page(row, message))))
-                .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
+                        ids, id -> runs.state(id).thenAccept(found -> found.ifPresent(state -> states.put(id, state))))
+                .thenApply(_ -> states);
     }
 
-    private static OpenPage page(SlotRow row, Message message) {
-        var counts = Counts.of(row.n(), row.m());
-        return new OpenPage(message, counts.open(), counts.completed(), counts.failed());
-    }
-
-    private CompletionStage<ScheduleState> schedule(SlotRow row) {
-        var schedule = Wire.read(row.body(), StoredSchedule.class);
-        return runs.state(schedule.run())
-                .thenApply(state -> new ScheduleState(
-                        row.name(),
-                        schedule.last() == null ? Instant.MIN : schedule.last(),
-                        schedule.paused(),
-                        state.isPresent() && !state.get().ended() ? schedule.run() : null,
-                        schedule.times()));
-    }
-
-    private static OpenEach each(SlotRow row) {
-        var run = WaitPlans.run(row.name());
-        return new OpenEach(
-                run, Integer.parseInt(row.name().substring(run.length() + 1)), Wire.read(row.body(), EachState.class));
-    }
-
-    private static List<DelayedMessage> delayed(List<Due> due) {
-        var delayed = new ArrayList<DelayedMessage>();
-        for (var one : due) {
-            var message = one.message();
-            if (message != null) {
-                delayed.add(new DelayedMessage(message, one.at()));
-            }
-        }
-        return delayed;
+    @Override
+    public CompletionStage<Optional<ActiveRun>> run(String id, int lastStep) {
+        return metrics.read(() -> runs.parked(id, lastStep));
     }
 
     // --- timers
 
-    public CompletionStage<List<Due>> due(int shard, Instant after, Instant until) {
-        return ShardSlices.own(cql, shard, SlotKind.DUE)
-                .thenCompose(rows -> due(
-                        shard,
-                        buckets(rows.stream()
-                                .map(SlotRow::of)
-                                .flatMap(Optional::stream)
-                                .toList()),
-                        after,
-                        until));
+    @Override
+    public CompletionStage<List<Due>> timers(int shard, Instant after, Instant until) {
+        return metrics.read(() -> ShardSlices.own(cql, shard, SlotKind.DUE)
+                .thenCompose(rows -> timers(shard, SlotRow.of(rows), after, until)));
     }
 
-    private static List<Long> buckets(List<SlotRow> own) {
-        return of(SlotKind.DUE, own).stream()
+    private CompletionStage<List<Due>> timers(int shard, List<SlotRow> own, Instant after, Instant until) {
+        var buckets = of(SlotKind.DUE, own)
                 .map(row -> Long.valueOf(row.name()))
-                .sorted()
-                .toList();
-    }
-
-    private CompletionStage<List<Due>> due(int shard, List<Long> buckets, Instant after, Instant until) {
-        var wanted = buckets.stream()
                 .filter(bucket -> bucket >= ShardTables.dueBucket(after) && bucket <= ShardTables.dueBucket(until))
                 .toList();
-        return Parallel.all(wanted, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
-                .thenApply(rows -> rows.stream()
-                        .flatMap(List::stream)
-                        .map(ShardReads::due)
-                        .filter(due -> due.at().isAfter(after) && !due.at().isAfter(until))
-                        .toList());
+        return Parallel.all(buckets, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
+                .thenApply(rows ->
+                        rows.stream().flatMap(List::stream).map(ShardReads::due).toList());
     }
 
     private static Due due(Row row) {
@@ -260,20 +210,23 @@ public final class ShardReads {
 
     // --- across all shards
 
-    public CompletionStage<List<Waiting>> waiting(String type) {
-        return ShardSlices.waits(cql, type, shards).thenApply(rows -> waits(type, rows.stream()));
+    @Override
+    public CompletionStage<List<Waiting>> waits(String type) {
+        return metrics.read(() -> ShardSlices.waits(cql, type, shards).thenApply(rows -> waits(type, rows.stream())));
     }
 
+    @Override
     public CompletionStage<List<String>> waitForms(String type) {
-        return ShardSlices.waitForms(cql, type)
+        return metrics.read(() -> ShardSlices.waitForms(cql, type)
                 .thenApply(rows -> rows.stream()
                         .map(row -> ShardTables.text(ShardTables.bytes(row, "body")))
-                        .toList());
+                        .toList()));
     }
 
-    public CompletionStage<List<Waiting>> waitingAt(String type, Set<WaitAddress> addresses) {
-        return Parallel.all(addresses, address -> ShardSlices.waitsAt(cql, address.digest(), shards))
-                .thenApply(found -> waits(type, found.stream().flatMap(List::stream)));
+    @Override
+    public CompletionStage<List<Waiting>> waitsAt(String type, Set<WaitAddress> addresses) {
+        return metrics.read(() -> Parallel.all(addresses, address -> ShardSlices.waitsAt(cql, address.digest(), shards))
+                .thenApply(found -> waits(type, found.stream().flatMap(List::stream))));
     }
 
     private static List<Waiting> waits(String type, Stream<Row> rows) {
@@ -285,21 +238,27 @@ public final class ShardReads {
                 .toList();
     }
 
-    /** Returns the sequence of a shard's last record, or 0 if it has none. */
-    public CompletionStage<Long> sequence(int shard) {
-        return ShardSlices.own(cql, shard, SlotKind.HEAD)
-                .thenApply(rows -> rows.stream()
-                        .filter(row -> ShardPlans.HEAD.equals(row.getString("name")))
-                        .map(row -> row.getLong("n"))
-                        .findFirst()
-                        .orElse(0L));
+    @Override
+    public CompletionStage<Map<String, Long>> openRuns() {
+        return metrics.read(runs::openRuns);
     }
 
-    /** Returns the shards that have records, in order. */
-    public CompletionStage<List<Integer>> shards() {
-        return Parallel.all(
-                        IntStream.range(0, shards).boxed().toList(),
-                        shard -> sequence(shard).thenApply(last -> last > 0 ? List.of(shard) : List.<Integer>of()))
-                .thenApply(found -> found.stream().flatMap(List::stream).toList());
+    @Override
+    public CompletionStage<Map<Integer, Long>> sequences(int first, int last) {
+        var found = new ConcurrentHashMap<Integer, Long>();
+        return metrics.read(() -> Parallel.all(
+                        IntStream.rangeClosed(first, Math.min(last, shards - 1))
+                                .boxed()
+                                .toList(),
+                        shard -> ShardSlices.own(cql, shard, SlotKind.HEAD)
+                                .thenAccept(rows -> rows.stream()
+                                        .filter(row -> ShardPlans.HEAD.equals(row.getString("name")))
+                                        .forEach(head -> found.put(shard, head.getLong("n")))))
+                .thenApply(_ -> found));
+    }
+
+    @Override
+    public OldMessages<?> oldMessages(Instant before) {
+        return pruning.new Pass(before);
     }
 }

@@ -2,6 +2,7 @@ package kontor.store.cassandra.shard.read;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.OldMessages;
 import kontor.kernel.message.Message;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
@@ -25,12 +27,13 @@ import kontor.store.cassandra.shard.PruneRequest.Candidate;
 import kontor.store.cassandra.shard.ShardSlices;
 import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.ShardTables.Partition;
+import kontor.store.cassandra.shard.read.EmptyRanges.Range;
 
 /**
  * Finds old messages and deletes them. Each node prunes the shards that it owns, through their logs, because only the
  * owner knows which runs are open.
  */
-public final class Pruning {
+final class MessagePruning {
     private static final int PAGE = 200;
     // The estimated size of the changes that delete one message and its runs.
     private static final int PRUNED_BYTES = 1_000;
@@ -44,83 +47,109 @@ public final class Pruning {
     private final MessageReads messages;
     private final Map<Partition, EmptyRanges> emptyRanges = new ConcurrentHashMap<>();
 
-    public Pruning(Cql cql, ShardLogs logs) {
+    MessagePruning(Cql cql, ShardLogs logs) {
         this.cql = cql;
         this.logs = logs;
         this.lists = new BucketedLists(cql);
         this.messages = new MessageReads(cql);
     }
 
-    /** Deletes the messages whose runs ended before an instant, with those runs. Returns the number of messages. */
-    public CompletionStage<Long> prune(Instant before) {
-        var deleted = new AtomicLong();
-        long end = Position.first(before);
-        return lists.upTo(ShardTables.MESSAGES, Position.bucket(end))
-                .thenCompose(partitions -> {
-                    emptyRanges.keySet().retainAll(Set.copyOf(partitions));
-                    return Parallel.each(
-                            partitions,
-                            1,
-                            partition -> new Pass(partition, before).run().thenAccept(deleted::addAndGet));
-                })
-                .thenCompose(_ -> unlistPruned(end))
-                .thenApply(_ -> deleted.get());
-    }
-
-    /** One pass over a partition of the list of all messages. */
-    private final class Pass {
-        private final Partition partition;
+    /** One pass over the list of all messages, a partition at a time. */
+    final class Pass implements OldMessages<Location> {
         private final Instant before;
-        private final EmptyRanges empty;
-        private final AtomicLong seen = new AtomicLong();
-        private final AtomicLong deleted = new AtomicLong();
+        private final long end;
+        private final ArrayDeque<Scan> scans = new ArrayDeque<>();
+        private final CompletionStage<Void> listed;
 
-        Pass(Partition partition, Instant before) {
-            this.partition = partition;
+        Pass(Instant before) {
             this.before = before;
-            this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
+            this.end = Position.first(before);
+            this.listed = Cql.catching(() -> lists.upTo(ShardTables.MESSAGES, Position.bucket(end)))
+                    .thenAccept(partitions -> {
+                        emptyRanges.keySet().retainAll(Set.copyOf(partitions));
+                        partitions.forEach(partition -> scans.add(new Scan(partition, end)));
+                    });
         }
 
-        /** Returns the number of deleted messages. */
-        CompletionStage<Long> run() {
-            long end = Position.first(before);
-            return Parallel.each(empty.remaining(end), 1, range -> rows(range.from(), range.to()))
-                    // Nothing is added to a past bucket: it ended hours ago.
-                    .thenCompose(_ -> deleted.get() >= seen.get() && partition.bucket() < Position.bucket(end)
-                            ? unlistIfEmpty(partition)
-                            : CompletableFuture.completedStage(null))
-                    .thenApply(_ -> deleted.get());
-        }
-
-        private CompletionStage<Void> rows(long from, long to) {
-            return ShardSlices.feed(cql, partition, from, to).lowest(PAGE).thenCompose(rows -> {
-                var locations = rows.stream()
-                        .map(row -> new Location(row.getLong("position"), ShardTables.string(row, "type")))
-                        .toList();
-                seen.addAndGet(locations.size());
-                long next = from;
-                for (var location : locations) {
-                    empty.markEmpty(next, location.position());
-                    next = location.position() + 1;
+        @Override
+        public CompletionStage<Batch<Location>> next(int limit) {
+            return listed.thenCompose(_ -> {
+                var scan = scans.peekFirst();
+                if (scan == null) {
+                    return CompletableFuture.completedStage(new Batch<>(List.of(), true));
                 }
-                if (locations.size() < PAGE) {
-                    empty.markEmpty(next, to + 1);
-                    return delete(locations);
+                if (!scan.ranges.isEmpty()) {
+                    return scan.next(Math.min(limit, PAGE)).thenApply(found -> new Batch<>(owned(found), false));
                 }
-                return delete(locations)
-                        .thenCompose(_ -> rows(locations.getLast().position() + 1, to));
+                scans.removeFirst();
+                // Nothing is added to a past bucket: it ended hours ago.
+                return scan.staying <= 0 && scan.partition.bucket() < Position.bucket(end)
+                        ? unlistIfEmpty(scan.partition).thenApply(_ -> new Batch<>(List.of(), false))
+                        : CompletableFuture.completedStage(new Batch<>(List.of(), false));
             });
         }
 
-        private CompletionStage<Void> delete(List<Location> locations) {
-            var owned = logs.owned();
-            var ours = locations.stream()
-                    .filter(location -> owned.contains(Position.shard(location.position())))
-                    .toList();
-            return Parallel.all(ours, Pruning.this::candidate)
+        @Override
+        public CompletionStage<Long> delete(List<Location> locations) {
+            var deleted = new AtomicLong();
+            return Parallel.all(locations, MessagePruning.this::candidate)
                     .thenCompose(found ->
-                            write(found.stream().flatMap(Optional::stream).toList(), before, deleted));
+                            write(found.stream().flatMap(Optional::stream).toList(), before, deleted))
+                    .thenApply(_ -> {
+                        scans.getFirst().staying -= deleted.get();
+                        return deleted.get();
+                    });
         }
+
+        @Override
+        public CompletionStage<?> finish() {
+            return unlistPruned(end);
+        }
+    }
+
+    /** Reads those ranges of a partition that may have messages. */
+    private final class Scan {
+        final Partition partition;
+        final ArrayDeque<Range> ranges;
+        private final EmptyRanges empty;
+        /** The number of messages that were read and not deleted. */
+        long staying;
+
+        Scan(Partition partition, long end) {
+            this.partition = partition;
+            this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
+            this.ranges = new ArrayDeque<>(empty.remaining(end));
+        }
+
+        CompletionStage<List<Location>> next(int limit) {
+            var range = ranges.removeFirst();
+            return ShardSlices.feed(cql, partition, range.from(), range.to())
+                    .lowest(limit)
+                    .thenApply(rows -> {
+                        var locations = rows.stream()
+                                .map(row -> new Location(row.getLong("position"), ShardTables.string(row, "type")))
+                                .toList();
+                        staying += locations.size();
+                        long next = range.from();
+                        for (var location : locations) {
+                            empty.markEmpty(next, location.position());
+                            next = location.position() + 1;
+                        }
+                        if (locations.size() < limit) {
+                            empty.markEmpty(next, range.to() + 1);
+                        } else {
+                            ranges.addFirst(new Range(next, range.to()));
+                        }
+                        return locations;
+                    });
+        }
+    }
+
+    private List<Location> owned(List<Location> locations) {
+        var owned = logs.owned();
+        return locations.stream()
+                .filter(location -> owned.contains(Position.shard(location.position())))
+                .toList();
     }
 
     private CompletionStage<Optional<Candidate>> candidate(Location location) {

@@ -1,0 +1,65 @@
+package kontor.kernel.backend;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.run.Retention;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes old messages with their runs, in small batches, so that other writes are not held up. */
+public final class Pruning<M> {
+    private static final int BATCH = 500;
+
+    private final OldMessages<M> messages;
+    private long deleted;
+
+    /** The part of a run that decides how long it is retained. */
+    public record RunEnd(
+            RunState state, Instant started, @Nullable Instant ended) {
+        public RunEnd(RunRecord run) {
+            this(run.state(), run.startedAt(), run.endedAt());
+        }
+    }
+
+    private Pruning(OldMessages<M> messages) {
+        this.messages = messages;
+    }
+
+    /** Whether a message that was accepted before an instant may go: it waits for no runs, and those that it has are over. */
+    public static boolean allows(boolean pending, List<RunEnd> runs, Instant before) {
+        return !pending
+                && runs.stream().allMatch(run -> Retention.isOver(run.state(), run.started(), run.ended(), before));
+    }
+
+    /** Makes a pass, and returns the number of deleted messages. */
+    static <M> CompletionStage<Long> run(OldMessages<M> messages) {
+        var pass = new Pruning<>(messages);
+        return pass.batches().thenCompose(_ -> messages.finish()).thenApply(_ -> pass.deleted);
+    }
+
+    private CompletionStage<Boolean> batches() {
+        var last = batch();
+        // Stages that are already complete must not deepen the stack.
+        while (last.state() == CompletableFuture.State.SUCCESS && !last.resultNow()) {
+            last = batch();
+        }
+        return last.thenCompose(over -> over ? CompletableFuture.completedStage(true) : batches());
+    }
+
+    /** Prunes the next batch, and returns whether it was the last. */
+    private CompletableFuture<Boolean> batch() {
+        return messages.next(BATCH)
+                .thenCompose(batch -> delete(batch.candidates()).thenApply(count -> {
+                    deleted += count;
+                    return batch.last();
+                }))
+                .toCompletableFuture();
+    }
+
+    private CompletionStage<Long> delete(List<M> candidates) {
+        return candidates.isEmpty() ? CompletableFuture.completedStage(0L) : messages.delete(candidates);
+    }
+}

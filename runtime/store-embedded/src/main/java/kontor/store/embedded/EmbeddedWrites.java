@@ -1,0 +1,46 @@
+package kontor.store.embedded;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.backend.ShardWrites;
+import kontor.kernel.port.Write;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.rows.RowChanges;
+import kontor.sdk.KontorException;
+import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.table.SqliteRowAccess;
+import org.jspecify.annotations.Nullable;
+
+/** Hands the writes of all shards to the one writer. The folder's lock is the fence: one process has every shard, in one epoch. */
+record EmbeddedWrites(LogWriter writer, NounCatalog nouns) implements ShardWrites {
+    private static final long EPOCH = 1;
+
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        return CompletableFuture.completedStage(EPOCH);
+    }
+
+    @Override
+    public boolean owns(int shard, long epoch) {
+        return epoch == EPOCH;
+    }
+
+    @Override
+    public CompletionStage<Void> write(int shard, long epoch, Write write) {
+        return writer.submit(
+                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))),
+                WriteSizes.of(write));
+    }
+
+    @Override
+    public CompletionStage<Void> settled() {
+        return writer.submit(List.of(), 0);
+    }
+
+    @Override
+    public @Nullable KontorException diskFull() {
+        return writer.refusal();
+    }
+}
