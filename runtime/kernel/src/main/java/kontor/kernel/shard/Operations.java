@@ -96,7 +96,7 @@ final class Operations {
     /** Applies an operation that was given to a member of this run's batch. Returns whether the run's state allows it. */
     boolean relayed(ActiveRun read, OperationRecord operation, Out out) {
         var run = read.run();
-        var applies = !runs.isLoaded(run.id()) && refusal(run, operation.operation()) == null;
+        var applies = !runs.isLoaded(run.id()) && RunLifecycle.allows(run, List.of(), operation.operation());
         if (applies) {
             carryOut(new ActiveRun(run.operated(operation), read.message(), read.steps()), null, operation, out);
         }
@@ -106,14 +106,8 @@ final class Operations {
     private void apply(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
-        var refused = refusal(run, operation.operation());
-        // A batch may be refused for one of its messages, which must then be taken out.
-        var leavesBatch = operation.operation() == Operation.CANCEL
-                && run.state() == RunState.REFUSED
-                && BatchSteps.isInBatch(read.steps())
-                && !run.endedWithItsPerson();
-        if (refused != null && !leavesBatch) {
-            out.effect(Effect.Operated.refusal(waiter, refused));
+        if (!RunLifecycle.allows(run, read.steps(), operation.operation())) {
+            out.effect(Effect.Operated.refusal(waiter, refusal(run.state(), operation.operation())));
             return;
         }
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
@@ -122,6 +116,7 @@ final class Operations {
             return;
         }
         carryOut(active, loaded, operation, out);
+        var leavesBatch = operation.operation() == Operation.CANCEL && run.state() == RunState.REFUSED;
         var state = leavesBatch ? RunState.CANCELLED : stateAfter(run, operation.operation(), loaded);
         out.effect(Effect.Operated.done(waiter, state));
     }
@@ -152,13 +147,7 @@ final class Operations {
         return model.get().ruleOf(run) == null ? RunState.BLOCKED : RunState.WAITING;
     }
 
-    private static @Nullable KontorException refusal(RunRecord run, Operation operation) {
-        var state = run.state();
-        // Only a timeout gives a woken wait an outcome to continue with.
-        var lacksTimeout = operation == Operation.WAKE && state == RunState.WAITING && run.wakeAt() == null;
-        if (RunLifecycle.allows(state, Input.of(operation)) && !lacksTimeout) {
-            return null;
-        }
+    private static KontorException refusal(RunState state, Operation operation) {
         var which = switch (operation) {
             case RETRY -> "only a failed, refused, retrying or blocked run can be retried";
             case NEWEST -> "a run that is running, completed or cancelled cannot be moved";

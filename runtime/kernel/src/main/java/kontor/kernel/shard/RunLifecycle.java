@@ -3,8 +3,12 @@ package kontor.kernel.shard;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 
 /**
  * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
@@ -77,6 +81,25 @@ public final class RunLifecycle {
     /** Whether an input applies to a run in this state. */
     public static boolean allows(RunState state, Input input) {
         return row(input).containsKey(state);
+    }
+
+    /** Whether a manual operation applies to a run. Its steps only matter for cancelling a refused member of a batch. */
+    static boolean allows(RunRecord run, List<StepRecord> steps, Operation operation) {
+        // Only a timeout gives a woken wait an outcome to continue with.
+        var lacksTimeout = operation == Operation.WAKE && run.state() == RunState.WAITING && run.wakeAt() == null;
+        // A batch may be refused for one of its messages, which must then be taken out.
+        var leavesBatch = operation == Operation.CANCEL
+                && run.state() == RunState.REFUSED
+                && BatchSteps.isInBatch(steps)
+                && !run.endedWithItsPerson();
+        return leavesBatch || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
+    }
+
+    /** Returns the manual operations that a shard accepts for a run. */
+    public static List<Operation> allowed(RunRecord run, List<StepRecord> steps) {
+        return Stream.of(Operation.values())
+                .filter(operation -> allows(run, steps, operation))
+                .toList();
     }
 
     /** Returns the state after an input; the same state if the input does not apply. */
