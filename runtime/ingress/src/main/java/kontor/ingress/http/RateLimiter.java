@@ -1,53 +1,38 @@
 package kontor.ingress.http;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import kontor.kernel.rate.Buckets;
 import kontor.sdk.KontorException;
+import kontor.sdk.Rate;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
-/** Limits each caller's requests per second, with a burst of up to one second's worth. */
+/** Applies {@code http.limits.per-second} to each caller, with {@link Buckets} that the threads of all requests share. */
 public final class RateLimiter {
-    private static final long SECOND = 1_000_000_000L;
-    private static final int MAX_CALLERS = 10_000;
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final int perSecond;
+    private final @Nullable Rate rate;
     private final LongSupplier nanos;
-    // For each caller, the time by which all its requests so far would have been sent at the permitted rate.
-    private final ConcurrentHashMap<String, AtomicLong> due = new ConcurrentHashMap<>();
+    private final Buckets buckets = new Buckets();
 
+    /** There is no limit if {@code perSecond} is 0, or more than the clock can tell apart. */
     public RateLimiter(int perSecond, LongSupplier nanos) {
-        this.perSecond = perSecond;
+        this.rate = perSecond <= 0 || perSecond > SECOND.toNanos() ? null : new Rate(perSecond, SECOND);
         this.nanos = nanos;
     }
 
     /** Counts one request. Refused (KON-1429) over the limit. */
     public void count(Supplier<String> caller) {
-        if (perSecond <= 0) {
-            return;
-        }
-        if (due.size() > MAX_CALLERS) {
-            due.clear();
-        }
-        long now = nanos.getAsLong();
-        long step = SECOND / perSecond;
-        var callerDue = due.computeIfAbsent(caller.get(), _ -> new AtomicLong(now));
-        while (true) {
-            long at = callerDue.get();
-            long ahead = Math.max(at - now, 0) + step;
-            if (ahead > SECOND) {
-                throw refused();
-            }
-            if (callerDue.compareAndSet(at, now + ahead)) {
-                return;
-            }
+        if (rate != null && !take(caller.get(), rate)) {
+            throw new KontorException(
+                    Code.RATE_EXCEEDED,
+                    "more than " + rate.amount() + " requests in a second (http.limits.per-second); slow down");
         }
     }
 
-    private KontorException refused() {
-        return new KontorException(
-                Code.RATE_EXCEEDED,
-                "more than " + perSecond + " requests in a second (http.limits.per-second); slow down");
+    private synchronized boolean take(String caller, Rate allowed) {
+        return buckets.take(caller, allowed, nanos.getAsLong()).allowed();
     }
 }

@@ -3,10 +3,12 @@ package kontor.ingress.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import kontor.ingress.IngressSettings;
 import kontor.ingress.IngressSettings.Limits;
 import kontor.ingress.http.Call;
@@ -105,5 +107,14 @@ class RequestGuardTest {
                 .hasFieldOrPropertyWithValue("code", "KON-1429");
         now.addAndGet(500_000_000L);
         assertThatCode(() -> check(rated, Calls.get("/db"), "localhost")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void concurrentCallersEachGetExactlyOneSecondsRequests() {
+        var limiter = new RateLimiter(300, () -> 0);
+        var taken = IntStream.range(0, 2_000)
+                .parallel()
+                .filter(i -> catchThrowable(() -> limiter.count(() -> "caller " + i % 2)) == null);
+        assertThat(taken.count()).isEqualTo(600);
     }
 }
