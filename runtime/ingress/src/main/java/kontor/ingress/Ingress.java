@@ -54,6 +54,7 @@ import kontor.ingress.server.RequestGuard;
 import kontor.ingress.server.RequestHandler;
 import kontor.ingress.server.WebServers;
 import kontor.kernel.access.KeyRingStore;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Model;
@@ -232,11 +233,7 @@ public final class Ingress implements AutoCloseable {
     }
 
     private static String reason(Throwable failure) {
-        var cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
+        return String.valueOf(Thrown.causes(failure).toList().getLast().getMessage());
     }
 
     // The order matters: if two patterns match a path, the earlier one wins.

@@ -14,9 +14,9 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.guard.Guard;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.lint.OutsideCall;
 import kontor.kernel.lint.OutsideScan;
@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
     private static final Duration LOADING_LIMIT = Duration.ofSeconds(60);
-    private static final int MAX_CAUSES = 32;
 
     /** The release stays loaded while this object, or a model that it has built, is reachable. */
     public Businesses(List<Class<? extends Business>> classes, ClassLoader loader) {
@@ -147,9 +146,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     }
 
     private static @Nullable String absentClass(Throwable failure) {
-        // Bounded, since a business's exceptions may cause each other.
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
+        return Thrown.causes(failure)
                 .filter(one -> one instanceof NoClassDefFoundError || one instanceof TypeNotPresentException)
                 .map(one -> one.getCause() instanceof ClassNotFoundException absent ? absent.getMessage() : null)
                 .filter(Objects::nonNull)

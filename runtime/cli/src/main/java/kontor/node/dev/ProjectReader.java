@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import kontor.kernel.guard.Thrown;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.maven.model.Model;
@@ -75,11 +76,7 @@ final class ProjectReader {
     }
 
     private static String rootMessage(Throwable failure) {
-        var cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
+        return String.valueOf(Thrown.causes(failure).toList().getLast().getMessage());
     }
 
     private Project project() throws RepositoryException {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -203,12 +204,14 @@ final class ModelErrors {
         return safe.length() <= MAX_EXCERPT ? safe : safe.substring(0, MAX_EXCERPT) + "...";
     }
 
-    private static <T extends Throwable> @Nullable T find(@Nullable Throwable failure, Class<T> type) {
-        for (var at = failure; at != null; at = at.getCause()) {
-            if (type.isInstance(at)) {
-                return type.cast(at);
-            }
-        }
-        return null;
+    /** Returns the first of a failure and its causes that has a type; null if none has. */
+    static <T extends Throwable> @Nullable T find(@Nullable Throwable failure, Class<T> type) {
+        return failure == null
+                ? null
+                : Thrown.causes(failure)
+                        .filter(type::isInstance)
+                        .map(type::cast)
+                        .findFirst()
+                        .orElse(null);
     }
 }

@@ -50,16 +50,12 @@ final class TokenLimits {
 
     /** Switches to the other name if the server has rejected this one. Returns whether to repeat the request. */
     boolean rename(Served served, @Nullable Throwable failure) {
-        for (var at = failure; at != null; at = at.getCause()) {
-            if (at instanceof HttpException http) {
-                var refused = http.statusCode() == 400 || http.statusCode() == 422;
-                return refused
-                        && provider.limit() == Limit.AUTO
-                        && String.valueOf(http.getMessage()).contains(NEW_NAME)
-                        && newNames.put(served.name(), !hasNewName(served)) == null;
-            }
-        }
-        return false;
+        var http = ModelErrors.find(failure, HttpException.class);
+        return http != null
+                && (http.statusCode() == 400 || http.statusCode() == 422)
+                && provider.limit() == Limit.AUTO
+                && String.valueOf(http.getMessage()).contains(NEW_NAME)
+                && newNames.put(served.name(), !hasNewName(served)) == null;
     }
 
     /** Raises the allowance if the model was cut off while reasoning. Returns whether to repeat the request. */

@@ -25,6 +25,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.http.Router;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.metrics.PrometheusMetrics;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.TraceContext;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -119,14 +120,11 @@ public final class RequestHandler implements Filter {
         }
 
         private static String reason(Exception failure) {
-            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-                if (cause instanceof IOException
-                        || cause instanceof CloseConnectionException
-                        || cause instanceof DataReader.InsufficientDataAvailableException) {
-                    return "the body ended before it was complete";
-                }
-            }
-            return "the body is malformed: " + failure.getMessage();
+            var ended = Thrown.causes(failure)
+                    .anyMatch(cause -> cause instanceof IOException
+                            || cause instanceof CloseConnectionException
+                            || cause instanceof DataReader.InsufficientDataAvailableException);
+            return ended ? "the body ended before it was complete" : "the body is malformed: " + failure.getMessage();
         }
 
         /** Discards the rest of the body, unless the client is still waiting for {@code 100 Continue}. */

@@ -2,10 +2,10 @@ package kontor.kernel.sql;
 
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.guard.Thrown;
 
 /** The differences between databases that matter to the protocol. */
 public enum Dialect {
@@ -17,8 +17,6 @@ public enum Dialect {
     SQL_SERVER("nvarchar(100)", "bigint", "nvarchar(max)", "", "sqlserver"),
     ORACLE("varchar2(100)", "number(19)", "clob", "", "oracle"),
     OTHER("varchar(100)", "bigint", "clob", "", "");
-
-    private static final int MAX_CAUSES = 16;
 
     private final String columns;
     private final Pattern scheme;
@@ -43,9 +41,7 @@ public enum Dialect {
 
     /** Whether a failure, or one of its causes, is a collision with another transaction, which a repetition may avoid. */
     public boolean isConflict(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(cause -> cause instanceof SQLException e && collided(e));
+        return Thrown.causes(failure).anyMatch(cause -> cause instanceof SQLException e && collided(e));
     }
 
     private boolean collided(SQLException e) {
