@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.port.Queries;
+import kontor.node.config.NodeConfig;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the module dependencies and the pure core that ARCHITECTURE.md promises. */
@@ -141,6 +144,45 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         resideInAPackage(outer + ".*..").and(not(resideInAPackage("kontor.ingress.access"))))
                 .check(kontor);
+    }
+
+    /**
+     * {@code NodeConfig} was released with Cassandra's settings in its constructors and an accessor. {@code NodeDatabases} needs SQLite for
+     * the embedded databases of {@code api.sql}, whichever store the node has.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "kontor.store.cassandra, kontor.node.config.NodeConfig, CassandraSettings ConfiguredCassandra",
+        "kontor.store.embedded, kontor.node.NodeDatabases, DataFolder"
+    })
+    void noClassOutsideOfAStoreKnowsIt(String store, String exempt, String types) {
+        var dependencies = kontor.that(resideInAPackage(store + "..")).stream()
+                .flatMap(type -> type.getDirectDependenciesToSelf().stream())
+                .filter(one -> !resideInAPackage(store + "..").test(one.getOriginClass()))
+                .map(one -> one.getOriginClass().getName() + " "
+                        + one.getTargetClass().getSimpleName());
+        assertThat(dependencies)
+                .containsOnly(Stream.of(types.split(" "))
+                        .map(type -> exempt + " " + type)
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void noClassAsksWhichStoreItHasExceptToPassItOnAndShowIt() {
+        var askers = kontor.stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(ArchitectureTest::asksForKindOfStore)
+                .map(access -> access.getOriginOwner().getSimpleName());
+        assertThat(askers).containsOnly("ForwardingStore", "PersonalStore", "OverviewRoutes");
+    }
+
+    private static boolean asksForKindOfStore(JavaAccess<?> access) {
+        var owner = access.getTargetOwner();
+        return switch (access.getTarget().getName()) {
+            case "kind" -> owner.isAssignableTo(Queries.class);
+            case "cassandra" -> owner.isEquivalentTo(NodeConfig.class);
+            default -> false;
+        };
     }
 
     @Test

@@ -66,7 +66,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     /** Loads the jars that a node is configured with. Their copies outlive any cleaning of the temporary folder. */
     public static Businesses loadForNode(NodeConfig config) {
         // A node of a cluster may have no data folder.
-        boolean hasData = config.cassandra() == null || Files.isDirectory(config.data());
+        boolean hasData = !config.store().shared() || Files.isDirectory(config.data());
         return load(config.businesses(), hasData ? List.of(config.data(), temporary()) : List.of(temporary()));
     }
 

@@ -32,7 +32,6 @@ import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.embedded.EmbeddedStore;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
 import kontor.store.personal.PersonalStore;
@@ -46,7 +45,7 @@ public final class KontorNode implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private final NodeConfig config;
-    private final JournalStore store;
+    private final PersonalStore store;
     private final PekkoNode pekko;
     private final Vendors vendors;
     private final Ingress ingress;
@@ -59,7 +58,7 @@ public final class KontorNode implements AutoCloseable {
 
     private KontorNode(
             NodeConfig config,
-            JournalStore store,
+            PersonalStore store,
             PekkoNode pekko,
             Vendors vendors,
             Ingress ingress,
@@ -223,9 +222,9 @@ public final class KontorNode implements AutoCloseable {
         return config;
     }
 
-    /** The embedded store, for tests and tools in the same process. */
-    EmbeddedStore store() {
-        return (EmbeddedStore) ((PersonalStore) store).inner();
+    /** The store beneath the encryption, for tests and tools in the same process. */
+    JournalStore store() {
+        return store.inner();
     }
 
     /**

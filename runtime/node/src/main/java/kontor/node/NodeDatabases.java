@@ -19,6 +19,7 @@ import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.DataFolder;
+import kontor.store.files.PrivateFiles;
 import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,19 +44,19 @@ record NodeDatabases(NodeConfig config, PersonalStore store, Meters meters) impl
                     Code.INVALID_STEP,
                     "an embedded database is named '" + name + "'; expected up to 64 small letters, digits and '-'");
         }
-        if (config.cassandra() != null && config.production()) {
+        if (store.shared() && config.production()) {
             throw new KontorException(
                     Code.NOT_CONFIGURED,
                     "the nodes of a cluster cannot share the embedded database '" + name + "'" + remedy);
         }
         var file = config.data().toAbsolutePath().resolve("sql").resolve(name + ".db");
         try {
-            DataFolder.make(config.data());
+            PrivateFiles.make(config.data());
             Files.createDirectories(file.getParent());
         } catch (IOException e) {
             throw new KontorException(Code.SQL_UNREACHABLE, "the file " + file + " cannot be made: " + e + remedy, e);
         }
-        if (config.cassandra() != null) {
+        if (store.shared()) {
             LOG.warn("each node has its own embedded database '{}', so a failover may write twice{}", name, remedy);
             DataFolder.loadSqlite(config.data());
         }

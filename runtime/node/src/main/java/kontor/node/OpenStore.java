@@ -1,14 +1,9 @@
 package kontor.node;
 
-import java.util.Collection;
 import java.util.List;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
 
 /** Opens the configured store. */
@@ -17,7 +12,7 @@ public final class OpenStore {
 
     /** Opens the store, which the caller must close. Refused with KON-30xx. */
     public static JournalStore of(NodeConfig config, Model model, Meters meters) {
-        return of(config, model.nouns(), meters);
+        return config.store().open(config.site(), model.nouns(), meters);
     }
 
     /**
@@ -25,15 +20,6 @@ public final class OpenStore {
      * belong to the same noun.
      */
     public static JournalStore withoutNouns(NodeConfig config, Meters meters) {
-        return of(config, List.of(), meters);
-    }
-
-    private static JournalStore of(NodeConfig config, Collection<NounModel> nouns, Meters meters) {
-        int shards = config.node().shards();
-        if (config.cassandra() != null) {
-            return CassandraStore.open(config.cassandra(), nouns, shards, meters);
-        }
-        var settings = config.acceptLoss() ? Settings.standard().acceptingLoss() : Settings.standard();
-        return EmbeddedStore.open(config.data(), nouns, shards, settings, meters);
+        return config.store().open(config.site(), List.of(), meters);
     }
 }

@@ -41,7 +41,7 @@ public final class RulesCheck {
 
     /** Returns the changed rules that have open runs on this node. */
     public List<Changed> changedUnder(KontorNode node) {
-        if (node.config().cassandra() != null) {
+        if (node.store().shared()) {
             return List.of();
         }
         var open = node.store().openRuns().toCompletableFuture().join();
@@ -62,7 +62,7 @@ public final class RulesCheck {
 
     /** Returns a node's newest runs that failed because their rule's code changed (KON-5102, KON-5103). */
     public static List<RunRecord> stoppedByChange(KontorNode node) {
-        if (node.config().cassandra() != null) {
+        if (node.store().shared()) {
             return List.of();
         }
         return runs(node, RunState.FAILED, null).stream()

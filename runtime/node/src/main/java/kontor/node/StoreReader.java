@@ -3,13 +3,9 @@ package kontor.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
 import kontor.node.release.DeployedModel;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.embedded.Backups;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
 import kontor.store.personal.PersonalStore;
@@ -44,7 +40,7 @@ public final class StoreReader implements AutoCloseable {
 
     private static JournalStore install(NodeConfig config, Path scratch, ClassicActorSystemProvider system)
             throws IOException {
-        var store = PersonalStore.ofCommand(unchanging(config, scratch), config.personalKeys());
+        var store = PersonalStore.ofCommand(config.store().forReading(config.site(), scratch), config.personalKeys());
         try {
             store.adopt(DeployedModel.of(store, scratch, () -> Businesses.load(config.businesses())));
             StoreExtension.get(system).install(store);
@@ -53,15 +49,6 @@ public final class StoreReader implements AutoCloseable {
             store.close();
             throw e;
         }
-    }
-
-    private static JournalStore unchanging(NodeConfig config, Path scratch) throws IOException {
-        if (config.cassandra() != null) {
-            return CassandraStore.asItIs(
-                    config.cassandra(), List.of(), config.node().shards());
-        }
-        Backups.copyForReading(config.data(), scratch);
-        return OpenStore.withoutNouns(config.withData(scratch), Meters.NONE);
     }
 
     /** Closes the store and deletes the copy. Streams that still read from it fail. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import kontor.examples.saas.AcmeAnalytics;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.Business;
-import kontor.store.embedded.EmbeddedStore;
+import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
 /** A whole node in this process, with a free port and its own folder. Tests use it through its URL. */
@@ -67,7 +67,7 @@ public final class TestNode implements AutoCloseable {
         return folder;
     }
 
-    public EmbeddedStore store() {
+    public JournalStore store() {
         return node.store();
     }
 

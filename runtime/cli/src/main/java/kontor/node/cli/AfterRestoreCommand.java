@@ -1,6 +1,5 @@
 package kontor.node.cli;
 
-import java.nio.file.Files;
 import kontor.kernel.port.Meters;
 import kontor.node.JournalKeyRing;
 import kontor.node.OpenStore;
@@ -27,7 +26,7 @@ final class AfterRestoreCommand extends BaseCommand {
     @Override
     int execute() {
         var config = folder.config();
-        if (config.cassandra() == null && !Files.isRegularFile(config.data().resolve("kontor.db"))) {
+        if (!config.store().exists(config.site())) {
             throw usage("there is no store in " + config.data().toAbsolutePath()
                     + "; name the restored folder with --data");
         }

@@ -3,8 +3,6 @@ package kontor.node.cli;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.embedded.Backups;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,10 +33,7 @@ final class BackupCommand extends BaseCommand {
     @Override
     int execute() {
         var config = folder.config();
-        if (config.cassandra() != null) {
-            throw CassandraStore.notCopied();
-        }
-        long bytes = Backups.copy(config.data(), file);
+        long bytes = config.store().backup(config.site(), file);
         var made = file.toAbsolutePath().normalize().toString();
         out().println(
                         json

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
-import kontor.kernel.port.Meters;
 import kontor.kernel.release.ChangeReport;
 import kontor.kernel.release.Inventory;
 import kontor.node.Businesses;
-import kontor.node.OpenStore;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.cli.terminal.Progress;
@@ -19,8 +17,6 @@ import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.embedded.Backups;
 import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,18 +111,9 @@ final class CheckCommand extends NodeCommand {
     }
 
     private ChangeReport checkStore(Candidate candidate, OutsideCalls outside, NodeConfig config) {
-        if (config.cassandra() != null) {
-            try (var store = PersonalStore.ofCommand(
-                    CassandraStore.asItIs(
-                            config.cassandra(), List.of(), config.node().shards()),
-                    config.personalKeys())) {
-                return check(candidate, outside, new StoreInventory(store));
-            }
-        }
-        return ScratchFolder.use(config, copy -> {
-            Backups.copyForReading(config.data(), copy);
-            try (var store = PersonalStore.ofCommand(
-                    OpenStore.withoutNouns(config.withData(copy), Meters.NONE), config.personalKeys())) {
+        return ScratchFolder.use(config, scratch -> {
+            try (var store =
+                    PersonalStore.ofCommand(config.store().forReading(config.site(), scratch), config.personalKeys())) {
                 return check(candidate, outside, new StoreInventory(store));
             }
         });

@@ -2,12 +2,12 @@ package kontor.node.cli;
 
 import java.util.List;
 import kontor.kernel.model.Json;
-import kontor.node.cli.doctor.Diagnosis;
 import kontor.node.cli.doctor.Doctor;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TextTable;
+import kontor.store.spi.Diagnosis;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,7 +1,6 @@
 package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -179,9 +178,7 @@ final class KeysCommand extends NodeCommand {
 
     private JsonNode inStore() {
         var config = folder.config();
-        if (action != Action.ADD
-                && config.cassandra() == null
-                && !Files.exists(config.data().resolve("kontor.db"))) {
+        if (action != Action.ADD && !config.store().exists(config.site())) {
             throw new KontorException(
                     Code.NOT_FOUND,
                     "there is no store in " + config.data().toAbsolutePath()

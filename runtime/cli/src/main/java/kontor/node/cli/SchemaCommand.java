@@ -5,9 +5,6 @@ import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.cli.terminal.Text;
 import kontor.node.release.Candidate;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
-import kontor.store.cassandra.CassandraStore;
 import kontor.store.personal.PersonalStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,20 +25,13 @@ final class SchemaCommand extends BaseCommand {
     @Override
     int execute() {
         var config = folder.config();
-        var cassandra = config.cassandra();
-        if (cassandra == null) {
-            throw new KontorException(
-                    Code.INVALID_CONFIGURATION,
-                    "the store is embedded, which makes its tables itself; for Cassandra set store.kind = cassandra"
-                            + " (KONTOR_STORE)");
-        }
+        var creating = config.store().creatingSchema();
         var candidate = new Candidate(Businesses.load(config.businesses()));
-        var creating = cassandra.creating(cassandra.replication());
-        try (var store = PersonalStore.ofCommand(
-                CassandraStore.open(creating, List.of(), config.node().shards(), Meters.NONE), config.personalKeys())) {
+        try (var store =
+                PersonalStore.ofCommand(creating.open(config.site(), List.of(), Meters.NONE), config.personalKeys())) {
             var model = candidate.modelIn(store);
             store.adopt(model);
-            out().println("keyspace " + cassandra.keyspace() + ": tables of "
+            out().println(creating.place() + ": tables of "
                     + Text.count(model.nouns().size(), "noun") + ", "
                     + Text.count(config.node().shards(), "shard"));
         }

@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
-import kontor.node.OpenStore;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeUnreachableException;
@@ -25,9 +22,6 @@ import kontor.node.config.NodeConfig;
 import kontor.node.release.DeployedModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.cassandra.CassandraSettings;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.embedded.Backups;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.StoredNouns;
 import kontor.store.personal.Verification;
@@ -80,35 +74,25 @@ final class VerifyCommand extends NodeCommand {
             // The node of a damaged store often does not start, so fall back to the data folder.
             var isNamed =
                     hasUrl() || !System.getenv().getOrDefault("KONTOR_URL", "").isBlank();
-            if (isNamed || !Files.exists(folder.config().data().resolve("kontor.db"))) {
+            if (isNamed) {
                 throw e;
             }
-            err().println("no node answers; reading " + folder.config().data().toAbsolutePath());
-            return ofStore(folder.config());
+            var config = folder.config();
+            if (config.store().shared() || !config.store().exists(config.site())) {
+                throw e;
+            }
+            err().println("no node answers; reading " + config.data().toAbsolutePath());
+            return ofStore(config);
         }
     }
 
     private List<String> ofStore(NodeConfig config) {
-        var cassandra = config.cassandra();
-        return ScratchFolder.use(
-                config,
-                scratch -> cassandra == null ? embedded(config, scratch) : cassandra(config, cassandra, scratch));
-    }
-
-    private List<String> embedded(NodeConfig config, Path scratch) throws IOException {
-        Backups.copyForReading(config.data(), scratch);
-        try (var store = OpenStore.withoutNouns(config.withData(scratch), Meters.NONE)) {
-            store.adopt(nouns(store, config, scratch));
-            return problems(store);
-        }
-    }
-
-    private List<String> cassandra(NodeConfig config, CassandraSettings settings, Path scratch) {
-        int shards = config.node().shards();
-        try (var releases = CassandraStore.asItIs(settings, List.of(), shards);
-                var store = CassandraStore.asItIs(settings, nouns(releases, config, scratch), shards)) {
-            return problems(store);
-        }
+        return ScratchFolder.use(config, scratch -> {
+            try (var store = config.store().forReading(config.site(), scratch)) {
+                store.adopt(nouns(store, config, scratch));
+                return problems(store);
+            }
+        });
     }
 
     private List<NounModel> nouns(JournalStore store, NodeConfig config, Path scratch) {

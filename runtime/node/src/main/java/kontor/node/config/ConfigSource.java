@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import kontor.kernel.text.NumberText;
 import kontor.node.text.SavedText;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.StoreOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * or else its default. An empty variable counts as unset. Invalid values are refused with KON-1001. Internal: public
  * for Kontor's own modules.
  */
-public final class ConfigSource {
+public final class ConfigSource implements StoreOptions {
     /** The defaults alone. */
     static final ConfigSource DEFAULTS =
             new ConfigSource(Declaration.OF_NODE, Declaration.OF_NODE.defaults(), Map.of());
@@ -68,6 +70,7 @@ public final class ConfigSource {
     // --- values
 
     /** Returns a string. */
+    @Override
     public String text(String key) {
         var value = override(key);
         return value == null ? holder(key).getString(key) : value;
@@ -86,6 +89,7 @@ public final class ConfigSource {
     }
 
     /** Returns a whole number. */
+    @Override
     public int number(String key) {
         var value = override(key);
         if (value == null) {
@@ -108,11 +112,13 @@ public final class ConfigSource {
     }
 
     /** Returns a size. */
+    @Override
     public long bytes(String key) {
         return parsed(key, Config::getBytes, "a size, such as 4 MiB");
     }
 
     /** Returns a duration, which must have a unit. */
+    @Override
     public Duration duration(String key) {
         var expected = "a time with its unit, such as 60 s";
         var value = override(key);
@@ -135,6 +141,7 @@ public final class ConfigSource {
     }
 
     /** Returns a boolean. */
+    @Override
     public boolean flag(String key) {
         var value = override(key);
         if (value == null) {
@@ -153,6 +160,7 @@ public final class ConfigSource {
     }
 
     /** Returns an enum constant, ignoring case. */
+    @Override
     public <E extends Enum<E>> E choice(String key, Class<E> type) {
         var variable = variableOf(key);
         return oneOf(text(key), variable.isEmpty() ? fullKey(key) : variable + " or " + fullKey(key), type);
@@ -177,6 +185,17 @@ public final class ConfigSource {
     /** Returns a required path. */
     public Path path(String key) {
         return required(text(key), override(key) == null ? "kontor." + fullKey(key) : variableOf(key));
+    }
+
+    @Override
+    public @Nullable Path readable(String key) {
+        var file = pathOrNull(text(key), key);
+        if (file != null && !Files.isReadable(file)) {
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION,
+                    "there is no readable file " + file.toAbsolutePath() + " (" + key + ")");
+        }
+        return file;
     }
 
     /** Parses a required path; {@code name} identifies the setting in an error. */
@@ -215,6 +234,7 @@ public final class ConfigSource {
     // --- secrets
 
     /** Returns a single-line secret from its variable or from the file that a key names, or null if neither is set. */
+    @Override
     public @Nullable String secret(String fileKey) {
         var secret = secretLines(fileKey);
         var variable = contentVariableOf(fileKey);

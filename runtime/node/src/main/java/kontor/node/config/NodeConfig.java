@@ -14,7 +14,10 @@ import kontor.pekko.NodeSettings;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings;
+import kontor.store.cassandra.ConfiguredCassandra;
 import kontor.store.personal.PersonalSettings;
+import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.StoreSite;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param shutdown how long executing runs may take to finish when the node stops
  * @param tracing the export of traces
  * @param log the log's format
- * @param cassandra the store of a cluster, or null for the embedded store
+ * @param store the store, which is opened at the {@link #site}
  * @param cluster how the node finds the others, or null for a single node; read lazily, and only then refused with
  *     KON-1204, because commands that only use the store do not join the cluster
  * @param report the settings that override defaults, with their origins
@@ -54,7 +57,7 @@ public record NodeConfig(
         Duration shutdown,
         TracingSettings tracing,
         LogForm log,
-        @Nullable CassandraSettings cassandra,
+        ConfiguredStore store,
         @Nullable Supplier<ClusterSettings> cluster,
         ConfigReport report,
         PersonalSettings personal,
@@ -91,7 +94,9 @@ public record NodeConfig(
                 shutdown,
                 tracing,
                 log,
-                cassandra,
+                cassandra == null
+                        ? StoreSection.read(ConfigSource.DEFAULTS, environment)
+                        : new ConfiguredCassandra(cassandra),
                 cluster,
                 report,
                 personal,
@@ -192,16 +197,15 @@ public record NodeConfig(
     private static NodeConfig read(Config keys, @Nullable ConfigFile file, Map<String, String> variables) {
         var source = new ConfigSource(Declaration.OF_NODE, keys, variables);
         var environment = source.choice("environment", Environment.class);
-        var cassandra = StoreSection.read(source, environment);
+        var store = StoreSection.read(source, environment);
         var connectors = ConnectorSettings.read(source, environment);
         var personal = PersonalSection.read(source);
         var remarks = Variables.unread(Declaration.OF_NODE, source);
         if (file != null) {
             remarks.addAll(file.remarks());
         }
-        var open = StoreSection.warning(source, cassandra);
-        if (open != null) {
-            remarks.add(open);
+        if (store.shared() && !source.flag("cluster.insecure-network")) {
+            store.unencrypted().ifPresent(remarks::add);
         }
         var inFile = ConfigReport.values(keys, Declaration.OF_NODE.defaults());
         var config = new NodeConfig(
@@ -211,7 +215,7 @@ public record NodeConfig(
                         .map(jar -> ConfigSource.required(jar, "businesses"))
                         .toList(),
                 HttpSection.read(source, connectors.madeUp(environment)),
-                node(source, cassandra != null),
+                node(source, store.shared()),
                 connectors,
                 retention(source),
                 source.flag("store.accept-loss"),
@@ -219,10 +223,8 @@ public record NodeConfig(
                 source.duration("shutdown"),
                 TracingSection.read(source),
                 source.choice("log", LogForm.class),
-                cassandra,
-                cassandra == null
-                        ? null
-                        : () -> ClusterSection.read(source, "cassandra/" + cassandra.keyspace(), environment),
+                store,
+                store.shared() ? () -> ClusterSection.read(source, store.identity(), environment) : null,
                 new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
                 personal,
                 source);
@@ -254,6 +256,16 @@ public record NodeConfig(
                 clustered);
     }
 
+    /** Returns the settings with which the {@link #store} is opened. */
+    public StoreSite site() {
+        return new StoreSite(data, node.shards(), acceptLoss);
+    }
+
+    /** Returns the settings of Cassandra, or null for any other store. */
+    public @Nullable CassandraSettings cassandra() {
+        return store instanceof ConfiguredCassandra(var settings) ? settings : null;
+    }
+
     /** Returns the settings, secrets and data sources of the businesses. */
     public ProvisionSettings provisions() {
         return ProvisionSection.read(source);
@@ -283,7 +295,7 @@ public record NodeConfig(
      * nodes of a cluster share no folder.
      */
     public PersonalSettings personalKeys() {
-        return cassandra == null ? personal.orIn(data.resolve("personal-keys")) : personal;
+        return store.shared() ? personal : personal.orIn(data.resolve("personal-keys"));
     }
 
     /** Returns a copy with another data folder. */
@@ -327,7 +339,7 @@ public record NodeConfig(
                 limit,
                 tracing,
                 log,
-                cassandra,
+                store,
                 cluster,
                 report,
                 personal,

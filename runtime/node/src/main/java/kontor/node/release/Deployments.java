@@ -78,7 +78,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         announce(first.id);
         every(IDLE, IDLE, this::unloadIdle);
         every(IDLE, SWEEP, () -> sweep(PekkoNode.CLOCK.instant()));
-        if (config.cassandra() != null) {
+        if (store.shared()) {
             every(Duration.ZERO, Duration.ofSeconds(1), this::follow);
         }
     }
@@ -217,9 +217,9 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     @Override
     public CompletionStage<Void> catchUp() {
-        return config.cassandra() == null
-                ? CompletableFuture.completedStage(null)
-                : CompletableFuture.runAsync(this::follow, worker);
+        return store.shared()
+                ? CompletableFuture.runAsync(this::follow, worker)
+                : CompletableFuture.completedStage(null);
     }
 
     @Override

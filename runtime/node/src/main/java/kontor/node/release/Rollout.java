@@ -114,7 +114,7 @@ final class Rollout {
                 .filter(data -> data.field() == null)
                 .map(ChangeReport.Data::noun)
                 .toList();
-        if (config.cassandra() != null && inventory.catalog().newest().isPresent() && !nouns.isEmpty()) {
+        if (store.shared() && inventory.catalog().newest().isPresent() && !nouns.isEmpty()) {
             throw new KontorException(
                     Code.LOST_RULES,
                     "all nodes would follow this release, which lacks nouns that have rows: " + String.join(", ", nouns)

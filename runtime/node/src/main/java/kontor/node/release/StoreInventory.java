@@ -48,7 +48,7 @@ public final class StoreInventory implements Inventory {
         this.configured = configured;
         this.store = store;
         this.releases = releases;
-        this.live = hasNode || store.kind().equals("cassandra");
+        this.live = hasNode || store.shared();
     }
 
     @Override

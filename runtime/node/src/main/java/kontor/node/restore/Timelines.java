@@ -88,13 +88,11 @@ public final class Timelines {
         if (seen != null && seen.isLostIn(last)) {
             return "since it does not know the start at " + seen.at();
         }
-        return isInFolder() && !last.witnesses().isEmpty() && !last.witnesses().contains(witness.identity())
+        return !store.shared()
+                        && !last.witnesses().isEmpty()
+                        && !last.witnesses().contains(witness.identity())
                 ? "or moved, since its folder is a copy of the one that was started at " + last.at()
                 : null;
-    }
-
-    private boolean isInFolder() {
-        return store.kind().equals("embedded");
     }
 
     private void record(Function<@Nullable Start, @Nullable String> evidence) {

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import kontor.kernel.message.Wire;
-import kontor.store.embedded.DataFolder;
+import kontor.store.files.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +71,7 @@ final class Witness {
     void commit() {
         try {
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            DataFolder.syncName(file);
+            PrivateFiles.syncName(file);
         } catch (IOException e) {
             LOG.debug("{} stays as it is", file, e);
         }

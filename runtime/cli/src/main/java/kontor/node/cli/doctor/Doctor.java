@@ -16,7 +16,8 @@ import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
-import kontor.store.embedded.DataFolder;
+import kontor.store.files.PrivateFiles;
+import kontor.store.spi.Diagnosis;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a node's prerequisites, in the order in which a start needs them. */
@@ -54,7 +55,7 @@ public final class Doctor {
             checks.addAll(SqlChecks.of(config, candidate.loader()));
         }
         // A cluster node stores nothing in its data folder.
-        var folder = config.cassandra() == null ? folder(config.data()) : null;
+        var folder = config.store().shared() ? null : folder(config.data());
         if (folder != null) {
             checks.add(folder);
         }
@@ -177,11 +178,11 @@ public final class Doctor {
     private static Diagnosis folder(Path folder) {
         var path = folder.toAbsolutePath().normalize();
         try {
-            DataFolder.make(path);
+            PrivateFiles.make(path);
             Files.delete(Files.createTempFile(path, "doctor", ".tmp"));
             long free = Files.getFileStore(path).getUsableSpace();
             var found = path + ", " + free / GIB + " GiB free";
-            if (DataFolder.isOpenToOthers(path)) {
+            if (PrivateFiles.isOpenToOthers(path)) {
                 return Diagnosis.note(
                         "data folder",
                         found + ", open to other accounts of this machine",

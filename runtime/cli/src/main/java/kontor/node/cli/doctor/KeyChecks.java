@@ -1,16 +1,12 @@
 package kontor.node.cli.doctor;
 
-import java.nio.file.Files;
 import java.time.Instant;
-import java.util.List;
-import kontor.kernel.port.Meters;
 import kontor.node.JournalKeyRing;
-import kontor.node.OpenStore;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.cassandra.CassandraStore;
+import kontor.store.spi.Diagnosis;
 import org.jspecify.annotations.Nullable;
 
 /** The doctor's access checks for a node without configured keys. A null result defers to the configuration. */
@@ -22,13 +18,10 @@ final class KeyChecks {
     }
 
     static @Nullable Diagnosis stored(NodeConfig config) {
-        var cassandra = config.cassandra();
-        if (cassandra == null && !Files.exists(config.data().resolve("kontor.db"))) {
+        if (!config.store().exists(config.site())) {
             return null;
         }
-        try (var store = cassandra == null
-                ? OpenStore.withoutNouns(config, Meters.NONE)
-                : CassandraStore.asItIs(cassandra, List.of(), config.node().shards())) {
+        try (var store = config.store().asItIs(config.site())) {
             var ring = JournalKeyRing.keys(store).ring();
             var now = Instant.now();
             long active = ring.keys().stream().filter(key -> key.isActive(now)).count();

@@ -10,6 +10,7 @@ import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeUnreachableException;
 import kontor.node.cli.client.ProblemException;
+import kontor.store.spi.Diagnosis;
 
 /** Checks that the HTTP port is available. */
 public final class PortCheck {

@@ -5,6 +5,7 @@ import java.util.List;
 import kontor.kernel.provision.Need;
 import kontor.node.config.ProvisionSettings;
 import kontor.sdk.KontorException;
+import kontor.store.spi.Diagnosis;
 
 /** Checks that the businesses' secrets can be read, and that the configuration has all names that their code uses. */
 final class ProvisionChecks {

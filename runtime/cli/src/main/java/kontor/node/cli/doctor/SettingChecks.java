@@ -8,6 +8,7 @@ import kontor.node.config.NodeConfig;
 import kontor.node.config.Setting;
 import kontor.pekko.ClusterSettings;
 import kontor.sdk.KontorException;
+import kontor.store.spi.Diagnosis;
 
 /** Reports the settings that override defaults, with their origins, and those that have no effect. */
 final class SettingChecks {

@@ -8,6 +8,7 @@ import kontor.kernel.provision.Secrets;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.Diagnosis;
 
 /** Tries each data source with the driver of the businesses. */
 final class SqlChecks {

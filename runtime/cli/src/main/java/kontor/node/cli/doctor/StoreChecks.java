@@ -4,36 +4,25 @@ import static kontor.kernel.port.Futures.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
+import kontor.kernel.port.Meters;
 import kontor.node.cli.terminal.Progress;
-import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.cassandra.CassandraSettings;
-import kontor.store.cassandra.CassandraStore;
-import kontor.store.cassandra.ServerSettings;
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
-import kontor.store.personal.StoredNouns;
+import kontor.store.spi.Diagnosis;
 
 /** Checks that the store can be opened, is intact, and fits the businesses. */
 final class StoreChecks {
     private static final int SHOWN = 5;
-    private static final Map<String, String> ADVICE = Map.of(
-            Code.CASSANDRA_NOT_CONNECTED.id(),
-                    "look at KONTOR_CASSANDRA_CONTACT_POINTS, _DATACENTER, _USER and _PASSWORD_FILE, and at Cassandra itself",
-            Code.SCHEMA_OUTDATED.id(), "run ./kontor schema with the same businesses");
 
     private final NodeConfig config;
     private final Candidate candidate;
@@ -46,58 +35,19 @@ final class StoreChecks {
     }
 
     List<Diagnosis> examine() {
-        if (config.cassandra() != null) {
-            return cluster(config.cassandra());
-        }
-        return Files.exists(config.data().resolve("kontor.db")) ? stored() : engine();
-    }
-
-    private EmbeddedStore open(Path folder) {
-        return EmbeddedStore.open(folder, List.of(), config.node().shards(), Settings.standard());
+        return config.store().exists(config.site()) ? stored() : engine();
     }
 
     private List<Diagnosis> stored() {
-        try (var store = PersonalStore.ofCommand(open(config.data()), config.personalKeys())) {
+        var configured = config.store();
+        try (var store = PersonalStore.ofCommand(configured.asItIs(config.site()), config.personalKeys())) {
             store.adopt(candidate.modelIn(store));
-            var checks =
-                    new ArrayList<>(List.of(Diagnosis.ok("lock", "no node has the data folder"), integrity(store)));
+            var checks = new ArrayList<>(configured.examine(config.site()));
+            checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             return checks;
         } catch (KontorException e) {
-            return Code.FOLDER_IN_USE.is(e.code())
-                    ? List.of(
-                            Diagnosis.note("lock", String.valueOf(e.getMessage()), ""),
-                            Diagnosis.skipped(
-                                    "store", "a node has it", "stop the node and run this again to check the store"))
-                    : List.of(Diagnosis.failed(
-                            "store",
-                            e.toString(),
-                            Code.Area.BUSINESS.has(e.code())
-                                    ? "./kontor check gives details"
-                                    : "restore a backup if it cannot be fixed"));
-        }
-    }
-
-    // Read-only, so nodes may keep running.
-    private List<Diagnosis> cluster(CassandraSettings settings) {
-        try (var releases = PersonalStore.ofCommand(
-                        CassandraStore.asItIs(settings, List.of(), config.node().shards()), config.personalKeys());
-                var store = CassandraStore.asItIs(
-                        settings,
-                        StoredNouns.of(candidate.modelIn(releases)),
-                        config.node().shards())) {
-            var reached = "keyspace " + settings.keyspace() + ", "
-                    + Text.count(config.node().shards(), "shard") + ", tables as they should be";
-            var checks = new ArrayList<>(List.of(Diagnosis.ok("cassandra", reached)));
-            ServerSettings.check(settings)
-                    .forEach(warning -> checks.add(Diagnosis.note("cassandra", warning.found(), warning.advice())));
-            checks.add(integrity(store));
-            checks.addAll(keysAndRules(releases));
-            return checks;
-        } catch (KontorException e) {
-            return List.of(
-                    Diagnosis.failed("cassandra", e.toString(), ADVICE.getOrDefault(e.code(), "")),
-                    Diagnosis.skipped("store", "Cassandra comes first", ""));
+            return configured.explain(e);
         }
     }
 
@@ -155,7 +105,7 @@ final class StoreChecks {
     private List<Diagnosis> engine() {
         try {
             var folder = Files.createTempDirectory("kontor-doctor");
-            try (var store = open(folder)) {
+            try (var store = config.store().open(config.site().in(folder), List.of(), Meters.NONE)) {
                 await(store.verify(_ -> {}));
             } finally {
                 Folders.delete(folder);
