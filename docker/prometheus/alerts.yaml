@@ -117,7 +117,7 @@ groups:
           description: "The log of {{ $labels.instance }} has details under the error id of the response."
 
       - alert: KontorStoreBacklog
-        expr: kontor_store_store_queue_bytes > 32 * 1024 * 1024
+        expr: kontor_store_queue_bytes > 32 * 1024 * 1024
         for: 5m
         labels: { severity: warning }
         annotations:

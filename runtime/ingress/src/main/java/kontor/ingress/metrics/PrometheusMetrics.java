@@ -25,6 +25,9 @@ public final class PrometheusMetrics implements AutoCloseable {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final Pattern SUPERSEDED = Pattern.compile("(?m)^(# \\w+ )?process_cpu_time_ns_total .*\\n");
 
+    /** The histograms of these names have the same values as their sums. */
+    private static final Set<String> IN_HISTOGRAMS = Set.of("store_commit_seconds_total", "store_read_seconds_total");
+
     private final PrometheusMeterRegistry registry;
     private final ConcurrentHashMap<RequestKey, Timer> timers = new ConcurrentHashMap<>();
     private final Set<String> known = ConcurrentHashMap.newKeySet();
@@ -125,8 +128,26 @@ public final class PrometheusMetrics implements AutoCloseable {
 
     private void registerOnce(String prefix, String name, Supplier<Map<String, Double>> read) {
         var full = prefix + "." + name;
-        if (known.add(full)) {
-            gauge(full, "The " + prefix + "'s " + name, () -> read.get().getOrDefault(name, Double.NaN));
+        if (!known.add(full)) {
+            return;
+        }
+        var description = "The " + prefix + "'s " + name;
+        Supplier<Number> value = () -> read.get().getOrDefault(name, Double.NaN);
+        gauge(full, description, value);
+        // A figure that repeats its prefix is also exported without the repetition.
+        if (name.startsWith(prefix + "_") && !IN_HISTOGRAMS.contains(name)) {
+            counterOrGauge(name, description, value);
+        }
+    }
+
+    private void counterOrGauge(String name, String description, Supplier<Number> value) {
+        if (name.endsWith("_total")) {
+            // The registry refers weakly to the counted object.
+            FunctionCounter.builder("kontor." + name, this, _ -> value.get().doubleValue())
+                    .description(description)
+                    .register(registry);
+        } else {
+            gauge(name, description, value);
         }
     }
 

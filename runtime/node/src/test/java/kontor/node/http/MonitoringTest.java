@@ -36,6 +36,8 @@ class MonitoringTest {
     /** Labels that Prometheus adds. */
     private static final Set<String> OF_PROMETHEUS = Set.of("instance", "job");
 
+    private static final String DOUBLED = "kontor_store_store_";
+
     private final Client node;
     private final Map<String, Set<String>> labels = new HashMap<>();
     private final Map<String, String> families = new HashMap<>();
@@ -216,9 +218,19 @@ class MonitoringTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         var exported = families.keySet().stream()
                 .filter(name -> name.startsWith("kontor_"))
+                .filter(name -> !name.startsWith(DOUBLED))
                 // A histogram comes with its highest value as a metric of its own.
                 .filter(name -> !families.containsKey(name.replaceFirst("_max$", "")) || !name.endsWith("_max"))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(documented).isEqualTo(exported);
+    }
+
+    @Test
+    void everyMetricThatSaysStoreTwiceHasAPlainName() {
+        assertThat(families.keySet())
+                .filteredOn(name -> name.startsWith(DOUBLED))
+                .isNotEmpty()
+                .map(name -> name.replace(DOUBLED, "kontor_store_"))
+                .allSatisfy(plain -> assertThat(families.keySet()).containsAnyOf(plain, plain + "_total"));
     }
 }
