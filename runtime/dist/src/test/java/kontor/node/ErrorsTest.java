@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class ErrorsTest {
     private static final Pattern CODE = Pattern.compile("KON-\\d{4}");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (KON-\\d{4}) \\|");
+    private static final Pattern RANGE = Pattern.compile("^\\| KON-\\d+x");
     private static final Pattern LITERAL = Pattern.compile("\"KON-");
     /** Programs may use these as constant expressions. */
     private static final Pattern PUBLISHED = Pattern.compile("String (DISK_FULL|RUN_ENDED|RUN_FAILED|CODE) = ");
@@ -69,6 +71,27 @@ class ErrorsTest {
         }
         var copy = Files.write(Path.of("target/errors.md"), generated).toAbsolutePath();
         assertThat(written).as("docs/errors.md; copy %s over it", copy).containsExactlyElementsOf(generated);
+    }
+
+    @Test
+    void theTableOfRangesLeadsToTheSectionOfEveryCode() throws IOException {
+        var lines = Files.readAllLines(root().resolve("docs/errors.md"));
+        var ranges = lines.stream().filter(RANGE.asPredicate()).toList();
+        var section = "";
+        for (var line : lines) {
+            if (line.startsWith("## ")) {
+                section = "(#" + line.substring(3).toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
+            } else if (ROW.matcher(line).lookingAt()) {
+                var code = cells(line).getFirst();
+                assertThat(ranges)
+                        .as("the range of %s", code)
+                        .filteredOn(row ->
+                                row.contains(code.substring(0, 6) + "xx") || row.contains(code.substring(0, 5) + "xxx"))
+                        .singleElement()
+                        .asString()
+                        .contains(section);
+            }
+        }
     }
 
     private static List<String> cells(String line) {

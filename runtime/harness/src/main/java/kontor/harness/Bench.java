@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
 /** The command line of {@code ./kontor bench}. */
 @Command(
         name = "./kontor bench",
-        description = "Measures a node, alone or in turns with peers, and checks its results. See docs/bench.md.",
+        description =
+                "Measures a node, alone or in turns with peers, and checks its results. See docs/internals/bench.md.",
         sortOptions = false,
         abbreviateSynopsis = true,
         usageHelpWidth = 120,

@@ -36,9 +36,9 @@ import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verbs of the language, for {@code import static kontor.sdk.Do.*;}.
+ * The words of the language, for {@code import static kontor.sdk.Do.*;}.
  *
- * <p>Every verb inside a rule's body is a recorded step. After a crash the body starts again from the top: recorded
+ * <p>Every word inside a rule's body is a recorded step. After a crash the body starts again from the top: recorded
  * steps return their recorded results, and the remaining steps are executed. A step that is refused throws a
  * {@link KontorException}.
  *

@@ -1,6 +1,6 @@
 /**
- * The API for authors of businesses: the verbs, rules, and the annotations that declare words. Begin with
- * {@link kontor.sdk.Do}.
+ * The API for authors of businesses: the words, rules, and the annotations that declare nouns and verbs. Begin
+ * with {@link kontor.sdk.Do}.
  */
 @NullMarked
 package kontor.sdk;

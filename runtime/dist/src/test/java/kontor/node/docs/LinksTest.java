@@ -83,6 +83,8 @@ class LinksTest {
         var path = file.toString().replace('\\', '/');
         return !path.contains("/target/")
                 && !path.contains("/node_modules/")
+                // The files of an earlier release name its own pages.
+                && !path.contains("/released/")
                 && Files.isRegularFile(file)
                 && TEXT.matcher(path).matches();
     }

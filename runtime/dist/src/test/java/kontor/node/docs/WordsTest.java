@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.Limits;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,18 @@ class WordsTest {
     /** A statement that begins like a question. */
     private static final Pattern FREE_RELATIVE =
             Pattern.compile("(^\\W*|/\\*\\* |// |[.!] )(What|Who|Whom|Whose)\\b(?![^.]*\\?)");
+
+    /** A goal that a measurement is held against, or an attempt to reach one. */
+    private static final Pattern AIM = Pattern.compile(
+            "(?i)\\b(aims?|goals?|gain(s|ed)? nothing|we tried)\\b|\\btarget (is|of|leaves)( it)?( \\d|$)|\\| target \\|$");
+
+    /** The product's past. It belongs in the changelog and the notes on upgrading. */
+    private static final Pattern DIARY = Pattern.compile("(?i)\\b(an earlier version|(earlier|older) (versions of"
+            + "|businesses)|version without|measured once|formerly|used to be|for now)\\b");
+
+    /** The sizes of {@link Limits} that no other limit or setting has. */
+    private static final List<String> SIZES =
+            List.of(Limits.MESSAGE / 1024 + " KiB", Limits.VALUE / (1024.0 * 1024) + " MiB");
 
     /** A class as a document names it: in backticks, with or without package and member. */
     private static final Pattern CLASS_NAME =
@@ -74,6 +87,32 @@ class WordsTest {
     }
 
     @Test
+    void theManualStatesResultsAndNoAims() {
+        assertThat(AIM.asPredicate())
+                .accepts("| work | result | target |", "the target is 1.7", "Huge pages gain nothing.")
+                .rejects("| target | `read` |", "Its target is the data source.");
+        assertThat(lines(WordsTest::isManual, AIM.asPredicate())).isEmpty();
+    }
+
+    @Test
+    void onlyTheNotesOnUpgradingTellOfThePast() {
+        assertThat(DIARY.asPredicate())
+                .accepts("A store created by an earlier version", "## Older businesses", "Measured once, on one node")
+                .rejects("`?version=` reads an earlier state");
+        assertThat(lines(path -> isManual(path) && !path.startsWith("docs/internals/"), DIARY.asPredicate()))
+                .isEmpty();
+    }
+
+    @Test
+    void theSizesOfMessagesAndStepsAreOnThePageOfLimitsAlone() {
+        assertThat(FILES.get("docs/limits.md")).contains(SIZES);
+        assertThat(lines(
+                        path -> path.matches("docs/(?!limits|upgrading|configuration)[^/]+"),
+                        line -> SIZES.stream().anyMatch(line::contains)))
+                .isEmpty();
+    }
+
+    @Test
     void everyPackageSaysWhereToBegin() {
         assertThat(FILES.keySet())
                 .filteredOn(path -> path.matches(".*/src/main/java/.*/package-info\\.java"))
@@ -99,10 +138,18 @@ class WordsTest {
                 .isEmpty();
     }
 
+    private static boolean isManual(String path) {
+        return path.endsWith(".md") && !path.matches("docs/(upgrading|stability)\\.md");
+    }
+
     private static List<String> lines(Predicate<String> isWrong) {
+        return lines(_ -> true, isWrong);
+    }
+
+    private static List<String> lines(Predicate<String> isChosen, Predicate<String> isWrong) {
         var found = new ArrayList<String>();
         FILES.forEach((path, text) -> {
-            var lines = text.lines().toList();
+            var lines = isChosen.test(path) ? text.lines().toList() : List.<String>of();
             for (int i = 0; i < lines.size(); i++) {
                 if (isWrong.test(lines.get(i))) {
                     found.add(path + ":" + (i + 1) + ": " + lines.get(i).strip());
