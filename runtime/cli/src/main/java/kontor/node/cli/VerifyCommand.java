@@ -24,7 +24,6 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.StoredNouns;
-import kontor.store.personal.Verification;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,7 +125,7 @@ final class VerifyCommand extends NodeCommand {
 
     private List<String> problems(JournalStore store) {
         var progress = new Progress(err());
-        var problems = new Verification(store).problems(null, entities -> progress.update("checked: " + entities));
+        var problems = await(store.verify(entities -> progress.update("checked: " + entities)));
         progress.clear();
         return problems;
     }

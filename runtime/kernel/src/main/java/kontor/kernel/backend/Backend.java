@@ -5,4 +5,6 @@ public interface Backend {
     ShardWrites writes();
 
     ShardRows shardRows();
+
+    EntityRows entities();
 }

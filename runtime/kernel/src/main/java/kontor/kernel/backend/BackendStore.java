@@ -1,17 +1,28 @@
 package kontor.kernel.backend;
 
+import static kontor.kernel.backend.Parallel.catching;
+import static kontor.kernel.port.Futures.await;
+
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Filter;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -115,5 +126,105 @@ public abstract class BackendStore implements Store {
     @Override
     public CompletionStage<Long> prune(Instant before) {
         return Pruning.run(backend().shardRows().oldMessages(before));
+    }
+
+    // --- entities
+
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return catching(() -> backend().entities().entity(noun, id));
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
+        return catching(() -> EntityAnswers.applied(backend().entities(), noun, id, key, since));
+    }
+
+    @Override
+    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
+        return catching(() -> backend().entities().history(noun, id, after, limit));
+    }
+
+    @Override
+    public CompletionStage<Long> count(String noun, Filter where) {
+        return catching(() -> backend().entities().count(noun, where));
+    }
+
+    @Override
+    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
+        return catching(() -> EntityAnswers.aggregate(backend().entities(), noun, where, what, limit));
+    }
+
+    /** Returns the entities after this one, deleted ones included, ordered by noun and id. The noun "" precedes all. */
+    public <T> CompletionStage<List<T>> entities(
+            String noun, @Nullable String id, int limit, BiFunction<String, String, T> entity) {
+        return catching(() -> EntityAnswers.entities(backend().entities(), noun, id, limit, entity));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        return catching(() -> backend().entities().claim(claim));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return catching(() -> backend().entities().claimant(claim));
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return catching(() -> backend().entities().release(claim));
+    }
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        return catching(() -> EntityAnswers.embed(backend().entities(), noun, id, version, vector));
+    }
+
+    @Override
+    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
+        return catching(() -> EntityAnswers.nearest(backend().entities(), noun, vector, where, limit));
+    }
+
+    /** See {@link EntityRows#notEmbedded}. */
+    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
+        return catching(() -> backend().entities().notEmbedded(noun, length, after, limit));
+    }
+
+    /** See {@link EntityRows#storedNouns}. */
+    public CompletionStage<List<String>> storedNouns() {
+        return backend().entities().storedNouns();
+    }
+
+    /** Migrates the tables to these nouns, and fills what is new once the writes in progress have ended. Blocks. */
+    public void adopt(Collection<NounModel> nouns) {
+        await(backend().entities().migrate(nouns));
+        await(settled());
+        await(fill());
+    }
+
+    /** Fills the gaps that a migration has left. A store does so when it opens. */
+    protected CompletionStage<Void> fill() {
+        return Rebuild.fill(backend().entities());
+    }
+
+    /** Fills the columns that were added after an instant, in the rows that were written since. Blocks. */
+    public void refill(Instant after) {
+        await(Rebuild.refill(backend().entities(), this, after));
+    }
+
+    @Override
+    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
+        return catching(() -> new Rebuild(backend().entities(), noun).all(progress));
+    }
+
+    /** Returns the problems of all entities, and reports progress in entities. */
+    public CompletionStage<List<String>> verify(LongConsumer progress) {
+        return catching(() -> Verify.all(backend().entities(), progress));
+    }
+
+    @Override
+    public CompletionStage<List<String>> problems(@Nullable String noun) {
+        return verify(_ -> {}).thenApply(all -> Verify.about(noun, all));
     }
 }

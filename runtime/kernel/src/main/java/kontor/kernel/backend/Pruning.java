@@ -37,26 +37,16 @@ public final class Pruning<M> {
     /** Makes a pass, and returns the number of deleted messages. */
     static <M> CompletionStage<Long> run(OldMessages<M> messages) {
         var pass = new Pruning<>(messages);
-        return pass.batches().thenCompose(_ -> messages.finish()).thenApply(_ -> pass.deleted);
+        return Parallel.repeat(pass::batch).thenCompose(_ -> messages.finish()).thenApply(_ -> pass.deleted);
     }
 
-    private CompletionStage<Boolean> batches() {
-        var last = batch();
-        // Stages that are already complete must not deepen the stack.
-        while (last.state() == CompletableFuture.State.SUCCESS && !last.resultNow()) {
-            last = batch();
-        }
-        return last.thenCompose(over -> over ? CompletableFuture.completedStage(true) : batches());
-    }
-
-    /** Prunes the next batch, and returns whether it was the last. */
-    private CompletableFuture<Boolean> batch() {
+    /** Prunes the next batch, and returns whether another follows. */
+    private CompletionStage<Boolean> batch() {
         return messages.next(BATCH)
                 .thenCompose(batch -> delete(batch.candidates()).thenApply(count -> {
                     deleted += count;
-                    return batch.last();
-                }))
-                .toCompletableFuture();
+                    return !batch.last();
+                }));
     }
 
     private CompletionStage<Long> delete(List<M> candidates) {

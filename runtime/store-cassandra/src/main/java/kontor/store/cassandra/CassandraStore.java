@@ -10,15 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardWrites;
-import kontor.kernel.entity.EntityEvent;
-import kontor.kernel.entity.EntityState;
-import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
@@ -33,14 +30,11 @@ import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Retries;
 import kontor.store.cassandra.entity.EntityPlans;
 import kontor.store.cassandra.entity.NounTables;
-import kontor.store.cassandra.entity.SchemaLock;
-import kontor.store.cassandra.entity.UniqueTable;
 import kontor.store.cassandra.log.CassandraLog;
 import kontor.store.cassandra.log.CassandraMetrics;
 import kontor.store.cassandra.log.EntryApplier;
 import kontor.store.cassandra.log.ShardLog;
 import kontor.store.cassandra.log.ShardLogs;
-import kontor.store.cassandra.query.CassandraEmbeddings;
 import kontor.store.cassandra.query.EntityReads;
 import kontor.store.cassandra.query.StoredRows;
 import kontor.store.cassandra.shard.ShardPlans;
@@ -52,41 +46,31 @@ import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.DocumentJournal;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The store of a cluster: a Cassandra keyspace that every node reads and writes. A shard's writes go through the
  * shard's log, to which only the owner of the newest epoch can append; see docs/internals/cassandra.md.
  */
 public final class CassandraStore extends BackendStore implements JournalStore {
-    private static final Logger LOG = LoggerFactory.getLogger(CassandraStore.class);
-    private static final int PROGRESS_EVERY = 10_000;
 
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
     private final CqlSession session;
     private final Cql cql;
     private final boolean ownsSession;
-    private final boolean createsSchema;
     private final CassandraMetrics metrics;
     private final Retries retries = new Retries();
     private final PendingWrites pendingWrites = new PendingWrites();
     private final PendingEntityWrites pendingEntityWrites = new PendingEntityWrites();
     private final NounTables nouns;
     private final ShardLogs logs;
-    private final UniqueTable unique;
     private final PlainJournal journal;
     private final EntityReads entities;
-    private final CassandraEmbeddings embeddings;
-    private final Rebuild rebuild;
-    private final EntityVerifier verifier;
-    private final SchemaLock schemaLock;
     private final MessageReads messageReads;
     private final RunReads runReads;
     private final Backend backend;
 
-    private record Ports(ShardWrites writes, ShardRows shardRows) implements Backend {}
+    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities) implements Backend {}
 
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
     private volatile boolean inspected;
@@ -99,7 +83,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
             int shards,
             CassandraMetrics metrics,
             boolean createsSchema) {
-        this.createsSchema = createsSchema;
+
         this.session = session;
         this.cql = cql;
         this.ownsSession = ownsSession;
@@ -110,18 +94,16 @@ public final class CassandraStore extends BackendStore implements JournalStore {
                 shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
                 BATCH,
                 metrics);
-        this.unique = new UniqueTable(cql, retries);
+
         this.journal = new DocumentJournal(new CassandraDocuments(cql, retries, pendingWrites));
         this.entities = new EntityReads(cql, nouns);
-        this.embeddings = new CassandraEmbeddings(cql, nouns);
-        this.rebuild = new Rebuild(cql, nouns, unique);
-        this.verifier = new EntityVerifier(cql, nouns, unique);
-        this.schemaLock = new SchemaLock(cql);
+
         this.messageReads = new MessageReads(cql);
         this.runReads = new RunReads(cql, shards);
         this.backend = new Ports(
                 new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
-                new ShardReads(cql, shards, runReads, logs, metrics));
+                new ShardReads(cql, shards, runReads, logs, metrics),
+                new CassandraEntities(cql, nouns, createsSchema, metrics, retries, pendingWrites, pendingEntityWrites));
     }
 
     /**
@@ -201,22 +183,12 @@ public final class CassandraStore extends BackendStore implements JournalStore {
 
     /** Rebuilds the rows of stale nouns, unless another node has done so in the meantime. Blocks. */
     void refresh() {
-        for (var noun : List.copyOf(nouns.stale())) {
-            var done = schemaLock.withLock(() -> nouns.isStale(cql, noun)
-                    .thenCompose(still -> still ? refresh(noun) : CompletableFuture.<Long>completedStage(0L)));
-            await(done);
-        }
+        await(fill());
     }
 
-    private CompletionStage<Long> refresh(String noun) {
-        LOG.info(
-                "a field of {} has another type, default or index than before: rebuilding its rows from its events",
-                noun);
-        return rebuild.rebuild(noun, rows -> {
-            if (rows % PROGRESS_EVERY == 0) {
-                LOG.info("{} rows of {} done", rows, noun);
-            }
-        });
+    @Override
+    protected CompletionStage<Void> fill() {
+        return inspected ? CompletableFuture.allOf() : super.fill();
     }
 
     private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
@@ -238,21 +210,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     // --- entities
 
     @Override
-    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return read(() -> entities.entity(noun, id));
-    }
-
-    @Override
-    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return read(() -> entities.applied(noun, id, key, since));
-    }
-
-    @Override
-    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return read(() -> entities.history(noun, id, after, limit));
-    }
-
-    @Override
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return read(() -> entities.rows(noun, where, sort, limit, cursor));
@@ -264,58 +221,8 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<Long> count(String noun, Filter where) {
-        return read(() -> entities.count(noun, where));
-    }
-
-    @Override
-    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
-        return read(() -> entities.aggregate(noun, where, what, limit));
-    }
-
-    @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return read(() -> entities.entities(after, limit));
-    }
-
-    // --- unique values
-
-    @Override
-    public CompletionStage<Optional<String>> claim(Claim claim) {
-        return Cql.catching(
-                () -> pendingWrites.add(unique.claim(nouns.get(claim.noun()).stored(claim))));
-    }
-
-    @Override
-    public CompletionStage<Optional<String>> claimant(Claim claim) {
-        return read(() -> {
-            var stored = nouns.get(claim.noun()).stored(claim);
-            return unique.owner(stored.noun(), stored.field(), stored.value());
-        });
-    }
-
-    @Override
-    public CompletionStage<Void> release(Claim claim) {
-        return Cql.catching(
-                () -> pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim))));
-    }
-
-    // --- embeddings
-
-    @Override
-    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return Cql.catching(() -> pendingWrites.add(
-                pendingEntityWrites.settled(noun, id).thenCompose(_ -> embeddings.embed(noun, id, version, vector))));
-    }
-
-    @Override
-    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        return read(() -> embeddings.nearest(noun, vector, where, limit));
-    }
-
-    @Override
-    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        return read(() -> embeddings.notEmbedded(noun, length, after, limit));
+        return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
     }
 
     // --- messages, runs, schedules
@@ -380,37 +287,8 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     // --- maintenance
 
     @Override
-    public void adopt(Collection<NounModel> models) {
-        nouns.use(await(NounTables.open(cql, models, createsSchema)).inOrder());
-        await(settled());
-        if (!inspected) {
-            refresh();
-        }
-    }
-
-    @Override
-    public void refill(Instant after) {
-        await(rebuild.refill(after));
-    }
-
-    @Override
-    public CompletionStage<List<String>> storedNouns() {
-        return read(() -> StoredRows.nouns(cql));
-    }
-
-    @Override
     public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
         return read(() -> StoredRows.page(cql, noun, cursor));
-    }
-
-    @Override
-    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
-        return Cql.catching(() -> rebuild.rebuild(noun, progress));
-    }
-
-    @Override
-    public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return Cql.catching(() -> verifier.verify(progress));
     }
 
     /** Refused with KON-3006: a cluster's store is backed up on Cassandra's nodes. */

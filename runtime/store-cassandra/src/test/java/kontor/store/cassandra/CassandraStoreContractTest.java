@@ -11,6 +11,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournalContract;
+import kontor.testkit.contract.HistoryContract;
 import kontor.testkit.contract.StoreContract;
 import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the contract of all stores against Cassandra. */
 @Tag("slow")
-final class CassandraStoreContractTest extends StoreContract implements PlainJournalContract {
+final class CassandraStoreContractTest extends StoreContract implements PlainJournalContract, HistoryContract {
     @Override
     protected Store open(List<NounModel> nouns, int shards) {
         return Keyspace.store(nouns, shards);

@@ -14,13 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import kontor.kernel.backend.Rebuild;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Retries;
 import kontor.store.cassandra.entity.NounTables;
-import kontor.store.cassandra.entity.UniqueTable;
+import kontor.store.cassandra.log.CassandraMetrics;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.contract.StoreFixtures;
 
@@ -87,7 +88,15 @@ public final class Keyspace {
 
     /** Rebuilds a noun's rows without a store, and returns their number. */
     public static CompletionStage<Long> rebuild(Cql cql, NounTables nouns, String noun) {
-        return new Rebuild(cql, nouns, new UniqueTable(cql, new Retries())).rebuild(noun, _ -> {});
+        var rows = new CassandraEntities(
+                cql,
+                nouns,
+                true,
+                new CassandraMetrics(Meters.NONE, settings().queueBytes()),
+                new Retries(),
+                new PendingWrites(),
+                new PendingEntityWrites());
+        return new Rebuild(rows, noun).all(_ -> {});
     }
 
     private static final class Shared {

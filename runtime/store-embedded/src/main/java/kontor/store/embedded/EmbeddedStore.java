@@ -9,21 +9,18 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongConsumer;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardWrites;
-import kontor.kernel.entity.EntityEvent;
-import kontor.kernel.entity.EntityState;
-import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
@@ -39,7 +36,6 @@ import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.WriteQueue;
 import kontor.store.embedded.maintenance.FolderLock;
-import kontor.store.embedded.maintenance.Housekeeping;
 import kontor.store.embedded.maintenance.StoreStartup;
 import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.MessageAndRunQueries;
@@ -54,14 +50,14 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
 import kontor.store.embedded.sqlite.WalGuard;
-import kontor.store.embedded.table.ClaimTable;
 import kontor.store.embedded.table.TableLag;
-import kontor.store.embedded.table.VectorTable;
 import kontor.store.embedded.table.WriterTables;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.DocumentJournal;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The store of one node: a log and a SQLite database in a folder. All pending writes become one log entry with one fsync. The tables are
@@ -70,6 +66,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
  */
 public final class EmbeddedStore extends BackendStore implements JournalStore {
+    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
+
+    private final Path folder;
     private final FolderLock lock;
     private final NounCatalog nouns;
     private final EmbeddedMetrics metrics;
@@ -81,7 +80,9 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
 
     private final @Nullable EmbeddedStore forPeople;
     private final EmbeddingIndex embeddings;
-    private final Housekeeping housekeeping;
+    /** Makes one backup at a time. */
+    private final ExecutorService backups;
+
     private final PlainJournal plain;
     private final Backend backend;
 
@@ -107,16 +108,13 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.embeddings = new EmbeddingIndex(readers, settings, metrics);
         var tables = new WriterTables(db, shards, lag, embeddings::changed);
         this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
-        this.housekeeping = new Housekeeping(folder, nouns, writer, readers);
+        this.folder = folder;
+        this.backups = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("kontor-store-house").factory());
         this.plain = new DocumentJournal(new EmbeddedDocuments(writer, readers));
         this.backend = ports();
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
-    }
-
-    private void fill(NounCatalog prepared) {
-        housekeeping.rebuildStale(prepared.stale());
-        housekeeping.claim(prepared.unclaimed());
     }
 
     // A view of the same store with other threads for lists and aggregates.
@@ -130,15 +128,19 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.listReaders = listReaders;
         this.forPeople = null;
         this.embeddings = same.embeddings;
-        this.housekeeping = same.housekeeping;
+        this.folder = same.folder;
+        this.backups = same.backups;
         this.plain = same.plain;
         this.backend = ports();
     }
 
-    private record Ports(ShardWrites writes, ShardRows shardRows) implements Backend {}
+    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities) implements Backend {}
 
     private Backend ports() {
-        return new Ports(new EmbeddedWrites(writer, nouns), new EmbeddedShardRows(readers, writer));
+        return new Ports(
+                new EmbeddedWrites(writer, nouns),
+                new EmbeddedShardRows(readers, writer),
+                new SqliteEntities(nouns, writer, lag, readers, listReaders, embeddings));
     }
 
     /**
@@ -219,7 +221,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
 
     private EmbeddedStore filled() {
         try {
-            fill(nouns);
+            fill().toCompletableFuture().join();
             return this;
         } catch (CompletionException e) {
             close();
@@ -251,28 +253,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     // --- entities
 
     @Override
-    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return withTable(noun, table -> {
-            var last = lag.entity(table, id);
-            return last == null
-                    ? readers.readWithoutWaiting(db -> EntityQueries.entity(db, table, id))
-                    : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
-        });
-    }
-
-    @Override
-    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return withTable(
-                noun, table -> readers.readInTransaction(db -> EntityQueries.applied(db, table, id, key, since)));
-    }
-
-    @Override
-    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return withTable(
-                noun, table -> readers.readInTransaction(db -> EntityQueries.history(db, table, id, after, limit)));
-    }
-
-    @Override
     public CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return withTable(
@@ -287,60 +267,8 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<Long> count(String noun, Filter where) {
-        return withTable(noun, table -> listReaders.read(db -> EntityQueries.count(db, table, where)));
-    }
-
-    @Override
-    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation aggregation, int limit) {
-        return withTable(
-                noun, table -> listReaders.read(db -> EntityQueries.aggregate(db, table, where, aggregation, limit)));
-    }
-
-    // --- unique values
-
-    @Override
-    public CompletionStage<Optional<String>> claim(Claim claim) {
-        var owner = new AtomicReference<@Nullable String>();
-        return changeClaim(claim, (db, table) -> owner.set(ClaimTable.claim(db, table, claim)))
-                .thenApply(_ -> Optional.ofNullable(owner.get()));
-    }
-
-    @Override
-    public CompletionStage<Optional<String>> claimant(Claim claim) {
-        return withTable(
-                claim.noun(), table -> readers.read(db -> ClaimTable.owner(db, table, claim.field(), claim.value())));
-    }
-
-    @Override
-    public CompletionStage<Void> release(Claim claim) {
-        return changeClaim(claim, (db, table) -> ClaimTable.release(db, table, claim));
-    }
-
-    private CompletionStage<Void> changeClaim(Claim claim, ClaimTable.ClaimChange change) {
-        long bytes = 200L + claim.value().length() + claim.id().length();
-        return withTable(
-                claim.noun(), table -> writer.submit(List.of(tables -> change.apply(tables.db, table)), bytes));
-    }
-
-    // --- embeddings
-
-    @Override
-    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return withTable(noun, table -> {
-            var encoded = VectorTable.EncodedVector.of(table, id, version, vector);
-            return writer.submit(List.of(tables -> tables.vectors.embed(encoded)), encoded.bytes());
-        });
-    }
-
-    @Override
-    public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        return withTable(noun, table -> embeddings.nearest(listReaders, table, vector, where, limit));
-    }
-
-    @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return readers.read(db -> EntityQueries.entities(db, nouns, after, limit));
+        return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
     }
 
     private <T> CompletionStage<T> withTable(
@@ -350,11 +278,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         } catch (KontorException e) {
             return CompletableFuture.failedFuture(e);
         }
-    }
-
-    @Override
-    public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        return withTable(noun, table -> readers.read(db -> VectorTable.notEmbedded(db, table, length, after, limit)));
     }
 
     // --- messages, runs, schedules
@@ -431,29 +354,8 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     // --- maintenance
 
     @Override
-    public void adopt(Collection<NounModel> models) {
-        var made = new AtomicReference<>(nouns);
-        try {
-            writer.submitUnlogged(tables -> made.set(NounCatalog.prepare(tables.db, models)))
-                    .toCompletableFuture()
-                    .join();
-            var prepared = Objects.requireNonNull(made.get());
-            nouns.use(prepared.inOrder());
-            settled().toCompletableFuture().join();
-            fill(prepared);
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof KontorException refused ? refused : e;
-        }
-    }
-
-    @Override
     public CompletionStage<String> copiedAt() {
         return readers.read(db -> SqliteSchema.getMeta(db, Backups.COPIED));
-    }
-
-    @Override
-    public CompletionStage<List<String>> storedNouns() {
-        return listReaders.read(NounCatalog::storedNames);
     }
 
     @Override
@@ -462,18 +364,9 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     }
 
     @Override
-    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
-        return withTable(noun, table -> housekeeping.rebuild(table, progress));
-    }
-
-    @Override
     public CompletionStage<Void> backup(String file) {
-        return housekeeping.backup(Path.of(file));
-    }
-
-    @Override
-    public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return housekeeping.verify(progress);
+        return CompletableFuture.supplyAsync(() -> Backups.copy(folder, Path.of(file)), backups)
+                .thenAccept(bytes -> LOG.info("backup of {} bytes in {}", bytes, file));
     }
 
     @Override
@@ -505,7 +398,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     @Override
     public void close() {
         try {
-            housekeeping.close();
+            backups.shutdownNow();
             if (forPeople != null) {
                 forPeople.listReaders.close();
             }

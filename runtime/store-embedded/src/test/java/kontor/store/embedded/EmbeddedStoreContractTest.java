@@ -7,13 +7,14 @@ import kontor.kernel.port.Store;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournalContract;
+import kontor.testkit.contract.HistoryContract;
 import kontor.testkit.contract.StoreContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded store fulfils the contract of all stores. */
 @Tag("slow")
-final class EmbeddedStoreContractTest extends StoreContract implements PlainJournalContract {
+final class EmbeddedStoreContractTest extends StoreContract implements PlainJournalContract, HistoryContract {
     @TempDir
     Path folder = Path.of("");
 

@@ -508,15 +508,11 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return problems(null, progress);
+        return inner.verify(progress);
     }
 
     @Override
     public CompletionStage<List<String>> problems(@Nullable String noun) {
-        return problems(noun, _ -> {});
-    }
-
-    private CompletionStage<List<String>> problems(@Nullable String noun, LongConsumer progress) {
-        return CompletableFuture.supplyAsync(() -> new Verification(inner).problems(noun, progress), Blocking.THREADS);
+        return inner.problems(noun);
     }
 }

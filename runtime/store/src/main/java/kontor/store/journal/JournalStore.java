@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import kontor.kernel.backend.Verify;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
@@ -80,7 +81,7 @@ public interface JournalStore extends Store, AutoCloseable {
     void close();
 
     /** The maximum number of problems that {@link #verify} reports. */
-    int MOST_PROBLEMS = 100;
+    int MOST_PROBLEMS = Verify.MOST_PROBLEMS;
 
     /** Identifies an entity. */
     record EntityId(String noun, String id) {}

@@ -136,7 +136,7 @@ final class MemoryErasure {
                         step.attempts());
     }
 
-    private void erase(NounModel noun, Layout layout, EntityRows.Row row) {
+    private void erase(NounModel noun, Layout layout, StoredEntities.Row row) {
         var plain = EntityState.NONE;
         var erased = EntityState.NONE;
         var history = List.copyOf(row.history);

@@ -71,9 +71,6 @@ final class MemoryRows extends SlotAccess<RuntimeException> {
     @Override
     public void putEntity(Stored stored, boolean overwritten) {
         tables.entities.apply(stored);
-        if (stored.after().deleted()) {
-            tables.embeddings.drop(stored.noun(), stored.id());
-        }
     }
 
     @Override

@@ -9,10 +9,9 @@ import kontor.sdk.KontorException;
 final class MemoryTables {
     final MessageLog messages = new MessageLog();
     final RunRows runs = new RunRows();
-    final EntityRows entities = new EntityRows();
+    final StoredEntities entities = new StoredEntities();
     final SlotRows slots = new SlotRows();
-    final UniqueRows unique = new UniqueRows();
-    final EmbeddingRows embeddings = new EmbeddingRows();
+
     final int shards;
 
     MemoryTables(int shards) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import kontor.kernel.backend.Parallel;
 import kontor.sdk.spi.Code;
 
 /**

@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
+import kontor.kernel.backend.Columns;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
-import kontor.store.StoredNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the kind of index key, or null without an index
  * @param ready whether all rows have their keys: an index on an existing field is complete only after a rebuild
  * @param storedName the name in {@code k_column} and in claims, which a rename does not change
- * @param suffix see {@link StoredNames#suffix}
+ * @param suffix see {@link Columns#suffix}
  */
 public record FieldColumn(
         String name,

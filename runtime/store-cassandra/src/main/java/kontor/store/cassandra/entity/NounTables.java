@@ -1,6 +1,8 @@
 package kontor.store.cassandra.entity;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,35 +11,35 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.Nouns;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.StoredNames;
 import kontor.store.cassandra.cql.Cql;
-import kontor.store.cassandra.cql.Parallel;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The tables of the nouns, and the schema changes that the current records need. New fields get columns; the columns of
  * removed fields are retained. A field whose type has changed gets a new column, which is empty until a rebuild.
  */
-public final class NounTables {
+public final class NounTables extends Nouns<NounTable> {
     private static final Pattern SIMPLE = Pattern.compile("[A-Z][A-Za-z0-9]{0,30}");
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z][A-Za-z0-9_]*");
     private static final Pattern CAPITAL = Pattern.compile("([A-Z])");
     private static final int MAX_PREFIX = 24;
     private static final int HASH_LENGTH = 8;
 
-    private final Map<String, NounTable> byName = new ConcurrentHashMap<>();
-    private volatile List<NounTable> current = List.of();
     private final List<String> statements = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
 
@@ -50,7 +52,9 @@ public final class NounTables {
             @Nullable String key,
             boolean ready) {}
 
-    private NounTables() {}
+    private NounTables() {
+        super(NounTable::noun);
+    }
 
     /** Reads the columns of all nouns from {@code k_column}. */
     public static CompletionStage<List<Column>> read(Cql cql) {
@@ -116,7 +120,7 @@ public final class NounTables {
         var names = known.stream().map(Column::noun).collect(Collectors.toSet());
         var built = new ArrayList<NounTable>();
         for (var model : models) {
-            var stored = StoredNames.key(model.names(), model.name(), names);
+            var stored = Columns.key(model.names(), model.name(), names);
             var existing = new HashMap<String, Column>();
             known.stream()
                     .filter(column -> column.noun().equals(stored))
@@ -125,12 +129,6 @@ public final class NounTables {
         }
         tables.use(built);
         return tables;
-    }
-
-    /** Switches to these tables. Earlier names stay resolvable for the writes in progress. */
-    public void use(List<NounTable> next) {
-        next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
-        current = List.copyOf(next);
     }
 
     /** Returns the statements to run, in order, before the tables can be used; none if the schema is up to date. */
@@ -155,7 +153,7 @@ public final class NounTables {
 
     /** Returns the nouns whose rows must be rebuilt from their events. */
     public Set<String> stale() {
-        return current.stream()
+        return inOrder().stream()
                 .filter(table -> !table.fields().stream().allMatch(FieldColumn::ready))
                 .map(table -> table.noun().name())
                 .collect(Collectors.toSet());
@@ -177,24 +175,6 @@ public final class NounTables {
         });
     }
 
-    /** Returns a noun's table. Refused with KON-3404 if there is no such noun. */
-    public NounTable get(String noun) {
-        var table = byName.get(noun);
-        if (table == null) {
-            throw new KontorException(
-                    Code.NOUN_NOT_IN_STORE,
-                    "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
-        }
-        return table;
-    }
-
-    /** Returns all tables, ordered by the names of their nouns. */
-    public List<NounTable> inOrder() {
-        return current.stream()
-                .sorted(Comparator.comparing(table -> table.noun().name()))
-                .toList();
-    }
-
     /** Records that a noun no longer needs a rebuild. */
     public CompletionStage<Void> markRebuilt(Cql cql, NounTable table) {
         return Parallel.each(
@@ -207,6 +187,31 @@ public final class NounTables {
                 .thenAccept(_ -> table.markReady());
     }
 
+    /** Returns, by noun, when it first got a column after an instant that a node with an earlier release may leave unfilled. */
+    public CompletionStage<Map<String, Instant>> columnsAdded(Cql cql, Instant after) {
+        return cql.all("SELECT noun, field, writetime(kind) FROM k_column").thenApply(rows -> {
+            var added = new TreeMap<String, Instant>();
+            for (var table : inOrder()) {
+                rows.stream()
+                        .filter(row -> mayBeUnfilled(table, row))
+                        .map(row -> Instant.EPOCH.plus(row.getLong(2), ChronoUnit.MICROS))
+                        .filter(after::isBefore)
+                        .min(Comparator.naturalOrder())
+                        .ifPresent(at -> added.put(table.noun().name(), at));
+            }
+            return added;
+        });
+    }
+
+    private static boolean mayBeUnfilled(NounTable table, Row column) {
+        return table.storedName().equals(column.getString(0))
+                && table.fields().stream()
+                        .anyMatch(field -> (field.isDerived()
+                                        || Objects.requireNonNull(table.noun().field(field.name()))
+                                                .required())
+                                && field.storedName().equals(column.getString(1)));
+    }
+
     // --- schema changes
 
     private NounTable table(NounModel model, String stored, Map<String, Column> existing) {
@@ -215,10 +220,15 @@ public final class NounTables {
         var taken = new HashSet<String>();
         existing.values().forEach(column -> taken.add(column.name()));
         taken.add(NounTable.ID);
+        var known = new Columns(
+                existing.values().stream()
+                        .map(one -> new Columns.Stored(one.field(), one.kind(), one.name()))
+                        .toList(),
+                fresh);
         var fields = new ArrayList<FieldColumn>();
         var added = new ArrayList<FieldColumn>();
         for (var shape : model.fields()) {
-            var field = field(shape, existing, taken);
+            var field = field(shape, known, existing, taken);
             var before = existing.get(field.storedName());
             fields.add(field);
             if (before == null || !before.equals(column(stored, field))) {
@@ -238,45 +248,30 @@ public final class NounTables {
         return new NounTable(model, stored, fields);
     }
 
-    private static FieldColumn field(FieldShape shape, Map<String, Column> existing, Set<String> taken) {
-        var stored = StoredNames.key(shape.names(), shape.name(), existing.keySet());
-        var suffix = StoredNames.suffix(shape, existing.keySet());
-        var before = existing.get(stored);
+    private static FieldColumn field(FieldShape shape, Columns known, Map<String, Column> existing, Set<String> taken) {
         var kind = FieldColumn.Kind.of(shape.shape());
         var key = shape.indexed() ? FieldKey.of(shape.shape()) : null;
-        if (before == null) {
-            // A new field has no values yet, so only its default can be missing.
-            return new FieldColumn(
-                    shape.name(),
-                    shape.shape(),
-                    kind,
-                    freeName(shape.name() + suffix, taken),
-                    key,
-                    existing.isEmpty() || suffix.isEmpty(),
-                    stored,
-                    suffix);
-        }
-        boolean same = before.kind().equals(kind.name() + suffix);
-        boolean keyed = key == null || key.usesFieldColumn() || key.name().equals(before.key());
+        var plan = known.plan(shape, kind.name());
+        var before = existing.get(plan.key());
+        // A column that is kept may still be filling, or lack the keys of a new index.
+        boolean complete = before == null
+                || (before.ready()
+                        && (key == null || key.usesFieldColumn() || key.name().equals(before.key())));
+        var column = plan.kept() == null ? freeName(shape.name() + plan.suffix(), taken) : plan.kept();
         return new FieldColumn(
                 shape.name(),
                 shape.shape(),
                 kind,
-                same ? before.name() : freeName(shape.name() + suffix, taken),
+                column,
                 key,
-                same && keyed && before.ready(),
-                stored,
-                suffix);
+                complete && !plan.needsFilling(),
+                plan.key(),
+                plan.suffix());
     }
 
     private static String freeName(String field, Set<String> taken) {
         // An index needs a column with a plain name. Names that begin with _ are reserved for the store.
-        var base = PLAIN.matcher(field).matches() ? field : "f_" + Ids.hash(field);
-        var name = base;
-        for (int i = 2; !taken.add(name); i++) {
-            name = base + "_" + i;
-        }
-        return name;
+        return Columns.freeName(PLAIN.matcher(field).matches() ? field : "f_" + Ids.hash(field), taken::add);
     }
 
     private static Column column(String noun, FieldColumn field) {

@@ -64,17 +64,16 @@ public final class CassandraEmbeddings {
     /** See {@link kontor.kernel.port.Store#embed}. */
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
         return Cql.catching(() -> {
-            Vectors.check(vector);
             var table = nouns.get(noun);
-            boolean hasDirection = Vectors.says(vector);
+
             return NounQuery.readRow(cql, table.some(List.of()), id).thenCompose(row -> {
                 if (row.isEmpty() || !NounTable.exists(row.get())) {
                     return CompletableFuture.completedStage(null);
                 }
-                return hasDirection
+                return vector.length > 0
                         ? columns.ensure(table, vector.length)
                                 .thenCompose(_ -> write(table, id, version, Vectors.unit(vector)))
-                        : write(table, id, version, new float[0]);
+                        : clear(table, id, version);
             });
         });
     }
@@ -145,11 +144,8 @@ public final class CassandraEmbeddings {
     /** See {@link kontor.kernel.port.Store#nearest}. */
     public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
         return Cql.catching(() -> {
-            Vectors.check(vector);
             var table = nouns.get(noun);
-            return !Vectors.says(vector) || limit <= 0
-                    ? CompletableFuture.completedStage(List.of())
-                    : new NearestRows(this, table, Vectors.unit(vector), where, limit, limits).find();
+            return new NearestRows(this, table, Vectors.unit(vector), where, limit, limits).find();
         });
     }
 

@@ -1,43 +1,39 @@
 package kontor.store.cassandra.query;
 
-import java.time.Instant;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
-import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.RowOrder.Place;
-import kontor.kernel.where.Tally;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import kontor.store.cassandra.cql.Cql;
-import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.entity.EventTable;
 import kontor.store.cassandra.entity.NounTable;
 import kontor.store.cassandra.entity.NounTables;
-import kontor.store.journal.JournalStore.EntityId;
 import org.jspecify.annotations.Nullable;
 
-/** Reads entities: their current state, history, rows and aggregates. See {@link kontor.kernel.port.Store}. */
+/** Reads entities: their current state, history and rows. See {@link kontor.kernel.port.Store}. */
 public final class EntityReads {
     /** The maximum number of rows that one query reads, which takes a few seconds. */
     static final long MAX_ROWS_READ = 500_000;
@@ -95,44 +91,29 @@ public final class EntityReads {
                 });
     }
 
-    public CompletionStage<Optional<EntityEvent>> applied(String noun, String id, StepKey key, Instant since) {
-        return Cql.catching(() -> NounQuery.readRow(cql, nouns.get(noun).some(List.of()), id)
-                .thenCompose(row -> row.isEmpty()
-                        ? CompletableFuture.completedStage(Optional.empty())
-                        : applied(
-                                nouns.get(noun).storedName(),
-                                id,
-                                key,
-                                since,
-                                row.get().getLong(1))));
+    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+        var table = nouns.get(noun);
+        return NounQuery.readRow(cql, table.some(List.of()), id)
+                .thenCompose(row -> lastEvent(
+                        table.storedName(),
+                        id,
+                        test,
+                        row.map(found -> found.getLong(1)).orElse(0L)));
     }
 
     // Reads newest first, in small pages, because the event is usually a recent one.
-    private CompletionStage<Optional<EntityEvent>> applied(
-            String noun, String id, StepKey key, Instant since, long last) {
+    private CompletionStage<Optional<EntityEvent>> lastEvent(
+            String noun, String id, Predicate<EntityEvent> test, long last) {
         if (last < 1) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        int part = EventTable.part(last);
-        return cql.all(
-                        EventTable.SELECT + " AND version <= ? ORDER BY version DESC LIMIT ?",
-                        noun,
-                        id,
-                        part,
-                        last,
-                        EVENTS_PAGE)
-                .thenCompose(rows -> {
-                    for (var row : rows) {
-                        var event = EventTable.event(row);
-                        if (event.time().isBefore(since)) {
-                            return CompletableFuture.completedStage(Optional.empty());
-                        }
-                        if (event.key().run().equals(key.run()) && event.key().step() == key.step()) {
-                            return CompletableFuture.completedStage(Optional.of(event));
-                        }
-                    }
-                    return applied(noun, id, key, since, last - Math.max(1, rows.size()));
-                });
+        var sql = EventTable.SELECT + " AND version <= ? ORDER BY version DESC LIMIT ?";
+        return cql.all(sql, noun, id, EventTable.part(last), last, EVENTS_PAGE).thenCompose(rows -> {
+            var found = rows.stream().map(EventTable::event).filter(test).findFirst();
+            return found.isPresent()
+                    ? CompletableFuture.completedStage(found)
+                    : lastEvent(noun, id, test, last - Math.max(1, rows.size()));
+        });
     }
 
     // --- rows
@@ -252,60 +233,16 @@ public final class EntityReads {
         });
     }
 
-    public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            var tally = new Tally(table.noun(), what);
-            var by = what.by();
-            var field = what.field();
-            var paths = new LinkedHashSet<>(IndexFilter.fields(where));
-            if (by != null) {
-                paths.add(by);
-            }
-            if (field != null) {
-                paths.add(field);
-            }
-            var some = table.some(paths);
-            var query = new NounQuery(cql, table, where, some, maxRows);
-            if (by == null && field == null) {
-                return query.count().thenApply(count -> {
-                    tally.put(null, java.math.BigDecimal.valueOf(count));
-                    return tally.figures(limit);
-                });
-            }
-            return query.each(row -> {
-                        var id = NounTable.id(row);
-                        var entity = table.entity(some, row);
-                        tally.add(
-                                by == null ? null : tally.group(Matching.value(entity, id, by)),
-                                field == null ? null : Matching.value(entity, id, field));
-                    })
-                    .thenApply(_ -> tally.figures(limit));
+    public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
+        var table = nouns.get(noun);
+        var read = new ArrayList<>(paths);
+        read.addAll(IndexFilter.fields(where));
+        var some = table.some(read);
+        return new NounQuery(cql, table, where, some, maxRows).each(row -> {
+            var entity = table.entity(some, row);
+            values.accept(paths.stream()
+                    .map(path -> Matching.value(entity, NounTable.id(row), path))
+                    .toList());
         });
-    }
-
-    /** Returns the ids of entities of all nouns, deleted ones included, in order, starting after the given one. */
-    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return entities(nouns.inOrder(), 0, after, limit, new ArrayList<>());
-    }
-
-    private CompletionStage<List<EntityId>> entities(
-            List<NounTable> tables, int at, @Nullable EntityId after, int limit, List<EntityId> found) {
-        if (at == tables.size() || found.size() >= limit) {
-            return CompletableFuture.completedStage(found);
-        }
-        var table = tables.get(at);
-        var noun = table.noun().name();
-        int place = after == null ? 1 : noun.compareTo(after.noun());
-        if (place < 0) {
-            return entities(tables, at + 1, after, limit, found);
-        }
-        var begin = after == null || place > 0 ? null : after.id();
-        return new NounQuery(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE)
-                .allIds(begin, limit - found.size())
-                .thenCompose(ids -> {
-                    ids.forEach(id -> found.add(new EntityId(noun, id)));
-                    return entities(tables, at + 1, after, limit, found);
-                });
     }
 }

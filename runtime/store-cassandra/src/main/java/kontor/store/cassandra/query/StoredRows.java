@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.backend.Columns;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
@@ -12,7 +13,6 @@ import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Noun;
-import kontor.store.StoredNames;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.FieldColumn;
 import kontor.store.cassandra.entity.NounTable;
@@ -61,7 +61,7 @@ public final class StoredRows {
                 .map(column -> new FieldColumn(
                         column.field(),
                         new Shape.Any(),
-                        FieldColumn.Kind.valueOf(StoredNames.plainKind(column.kind())),
+                        FieldColumn.Kind.valueOf(Columns.plainKind(column.kind())),
                         column.name(),
                         null,
                         true,

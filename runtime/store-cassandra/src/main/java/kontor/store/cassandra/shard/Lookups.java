@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.PageCounts;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
@@ -22,7 +23,6 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.cassandra.cql.Cql;
-import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.shard.MessagePlans.Location;
 
 /** Reads the data needed to plan a batch: whether its messages are already stored, and the runs that are not cached. */

@@ -1,7 +1,6 @@
 package kontor.store.embedded.query;
 
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,28 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import kontor.kernel.backend.Cursors;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
-import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.sdk.words.Sort;
-import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.EntityTable;
 import kontor.store.embedded.table.EntityTable.Head;
-import kontor.store.journal.JournalStore.EntityId;
-import kontor.store.sql.AggregateQuery;
 import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
 import kontor.store.sql.WhereSql;
@@ -47,27 +41,22 @@ public final class EntityQueries {
     }
 
     /** An event and the number of the previous one, which is 0 for the first event. */
-    public record Link(EntityEvent event, long previous) {}
+    private record Link(EntityEvent event, long previous) {}
 
-    public static Optional<Link> link(SqlConnection db, long event) throws SQLException {
-        return db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
+    private static Optional<Link> link(SqlConnection db, long event) throws SQLException {
+        return event == 0
+                ? Optional.empty()
+                : db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
     }
 
-    public static Optional<EntityEvent> applied(
-            SqlConnection db, SqliteNounTable table, String id, StepKey key, Instant since) throws SQLException {
-        long next = EntityTable.readHead(db, table, id).map(Head::event).orElse(0L);
-        while (next != 0) {
-            var link = link(db, next);
-            if (link.isEmpty() || link.get().event().time().isBefore(since)) {
-                return Optional.empty();
-            }
-            var found = link.get().event();
-            if (found.key().run().equals(key.run()) && found.key().step() == key.step()) {
-                return Optional.of(found);
-            }
-            next = link.get().previous();
+    /** Follows the links back from an entity's last event, until one passes the test or is missing. */
+    public static Optional<EntityEvent> lastEvent(
+            SqlConnection db, SqliteNounTable table, String id, Predicate<EntityEvent> test) throws SQLException {
+        var link = link(db, EntityTable.readHead(db, table, id).map(Head::event).orElse(0L));
+        while (link.isPresent() && !test.test(link.get().event())) {
+            link = link(db, link.get().previous());
         }
-        return Optional.empty();
+        return link.map(Link::event);
     }
 
     public static List<EntityEvent> history(SqlConnection db, SqliteNounTable table, String id, long after, int limit)
@@ -116,23 +105,6 @@ public final class EntityQueries {
         }
         Collections.reverse(events);
         return events;
-    }
-
-    public static List<EntityId> entities(SqlConnection db, NounCatalog nouns, @Nullable EntityId after, int limit)
-            throws SQLException {
-        var result = new ArrayList<EntityId>();
-        for (var table : nouns.inOrder()) {
-            var noun = table.noun().name();
-            int place = after == null ? 1 : noun.compareTo(after.noun());
-            if (place >= 0 && result.size() < limit) {
-                result.addAll(db.list(
-                        "SELECT id FROM " + table.relation() + " WHERE id > ? ORDER BY id LIMIT ?",
-                        row -> new EntityId(noun, row.getString(1)),
-                        after == null || place > 0 ? "" : after.id(),
-                        limit - result.size()));
-            }
-        }
-        return result;
     }
 
     public static Page<EntityRow> rows(
@@ -186,13 +158,5 @@ public final class EntityQueries {
     public static long count(SqlConnection db, SqliteNounTable table, Filter where) throws SQLException {
         var sql = Sql.of("SELECT count(*)", WhereSql.from(new SqliteDialect(db, table), where));
         return db.listDynamic(sql.text(), row -> row.getLong(1), sql.values()).getFirst();
-    }
-
-    public static List<Figure> aggregate(
-            SqlConnection db, SqliteNounTable table, Filter where, Aggregation aggregation, int limit)
-            throws SQLException {
-        var query = new AggregateQuery(new SqliteDialect(db, table), table.noun(), where, aggregation);
-        db.forEachRow(query.sql().text(), query::add, query.sql().values());
-        return query.figures(limit);
     }
 }

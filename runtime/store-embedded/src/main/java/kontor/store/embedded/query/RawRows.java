@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.Columns;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
@@ -13,7 +14,6 @@ import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.StoredNames;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public final class RawRows {
                 row -> new NounColumn(
                         row.getString(1),
                         new Shape.Any(),
-                        NounColumn.Kind.valueOf(StoredNames.plainKind(row.getString(2))),
+                        NounColumn.Kind.valueOf(Columns.plainKind(row.getString(2))),
                         row.getString(3),
                         false),
                 noun);

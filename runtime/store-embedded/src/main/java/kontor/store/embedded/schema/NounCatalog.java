@@ -3,30 +3,29 @@ package kontor.store.embedded.schema;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.EntityRows.Gap;
+import kontor.kernel.backend.Nouns;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
-import kontor.store.StoredNames;
 import kontor.store.embedded.sqlite.SqlConnection;
 
 /** The tables of the nouns. They are migrated to the nouns' current records when the store is opened. */
-public final class NounCatalog {
-    private final Map<String, SqliteNounTable> byName = new ConcurrentHashMap<>();
-    private volatile List<SqliteNounTable> tables = List.of();
-    private final List<SqliteNounTable> stale = new ArrayList<>();
-    private final List<SqliteNounTable> unclaimed = new ArrayList<>();
+public final class NounCatalog extends Nouns<SqliteNounTable> {
+    private volatile Map<Gap, Set<String>> unfilled =
+            Map.of(Gap.VALUES, new ConcurrentSkipListSet<>(), Gap.CLAIMS, new ConcurrentSkipListSet<>());
 
-    private NounCatalog() {}
+    private NounCatalog() {
+        super(SqliteNounTable::noun);
+    }
 
     /** Finds or creates the tables. New fields get columns; the columns and tables of removed fields and nouns are retained. */
     public static NounCatalog prepare(SqlConnection db, Collection<NounModel> models) throws SQLException {
@@ -39,37 +38,24 @@ public final class NounCatalog {
         return nouns;
     }
 
-    /** Switches to these tables. Previous ones can still be looked up by writes that are in flight. */
-    public void use(List<SqliteNounTable> next) {
-        next.forEach(table -> table.noun().names().forEach(name -> byName.put(name, table)));
-        tables = List.copyOf(next);
+    /** Switches to the tables of another catalog. */
+    public void use(NounCatalog next) {
+        use(next.inOrder());
+        unfilled = next.unfilled;
     }
 
-    /** Returns the tables in which a field's type has changed: their rows must be rebuilt from the events. */
-    public List<SqliteNounTable> stale() {
-        return stale;
+    /** Returns the nouns that have this gap. */
+    public Set<String> unfilled(Gap gap) {
+        return Objects.requireNonNull(unfilled.get(gap));
     }
 
-    /** Returns the tables with a field that has become unique: their existing values must be claimed. */
-    public List<SqliteNounTable> unclaimed() {
-        return unclaimed;
-    }
-
-    /** Returns the tables in the order of their nouns' names. */
-    public List<SqliteNounTable> inOrder() {
-        return tables.stream()
-                .sorted(Comparator.comparing(table -> table.noun().name()))
-                .toList();
-    }
-
-    public SqliteNounTable get(String noun) {
-        var table = byName.get(noun);
-        if (table == null) {
-            throw new KontorException(
-                    Code.NOUN_NOT_IN_STORE,
-                    "the store has no noun '" + noun + "'; it was opened with " + byName.keySet());
+    /** Records that a table's gap is filled. */
+    public void filled(SqlConnection db, SqliteNounTable table, Gap gap) throws SQLException {
+        switch (gap) {
+            case VALUES -> SqliteSchema.putMeta(db, "stale " + table.number(), "no");
+            case CLAIMS -> UniqueFields.markClaimed(db, table);
         }
-        return table;
+        unfilled(gap).remove(table.noun().name());
     }
 
     /** Returns the names under which nouns have tables, whichever nouns the store was opened with. */
@@ -78,7 +64,7 @@ public final class NounCatalog {
     }
 
     private SqliteNounTable table(SqlConnection db, NounModel model) throws SQLException {
-        var key = StoredNames.key(model.names(), model.name(), storedNames(db));
+        var key = Columns.key(model.names(), model.name(), storedNames(db));
         var found = db.first(
                 "SELECT noun, relation FROM k_noun WHERE name = ?",
                 row -> Map.entry(row.getInt(1), row.getString(2)),
@@ -91,7 +77,7 @@ public final class NounCatalog {
             db.update("INSERT INTO k_noun(noun, name, relation) VALUES(?, ?, ?)", number, model.name(), relation);
         }
         var added = new ArrayList<String>();
-        var columns = columns(db, number, model, takenNames(db, relation), added);
+        var columns = columns(db, number, model, found.isEmpty(), takenNames(db, relation), added);
         if (found.isEmpty()) {
             create(db, relation, added);
         } else {
@@ -104,10 +90,10 @@ public final class NounCatalog {
         }
         var table = new SqliteNounTable(number, model, relation, columns);
         if (SqliteSchema.getMeta(db, "stale " + number).equals("yes")) {
-            stale.add(table);
+            unfilled(Gap.VALUES).add(model.name());
         }
         if (UniqueFields.prepare(db, table)) {
-            unclaimed.add(table);
+            unfilled(Gap.CLAIMS).add(model.name());
         }
         return table;
     }
@@ -139,30 +125,32 @@ public final class NounCatalog {
 
     /** Returns the columns of a noun's fields, and adds the definitions of those that its table lacks to {@code added}. */
     private List<NounColumn> columns(
-            SqlConnection db, int number, NounModel model, Set<String> taken, List<String> added) throws SQLException {
-        var stored = new HashMap<String, String[]>();
-        db.list(
-                "SELECT field, kind, name FROM k_column WHERE noun = ?",
-                row -> {
-                    stored.put(row.getString(1), new String[] {row.getString(2), row.getString(3)});
-                    return row;
-                },
-                number);
+            SqlConnection db, int number, NounModel model, boolean isNewTable, Set<String> taken, List<String> added)
+            throws SQLException {
+        var stored = new Columns(
+                db.list(
+                        "SELECT field, kind, name FROM k_column WHERE noun = ?",
+                        row -> new Columns.Stored(row.getString(1), row.getString(2), row.getString(3)),
+                        number),
+                isNewTable);
         var result = new ArrayList<NounColumn>();
         for (var field : model.fields()) {
             var kind = NounColumn.kind(field.shape());
-            var key = StoredNames.key(field.names(), field.name(), stored.keySet());
-            var suffix = StoredNames.suffix(field, stored.keySet());
-            var known = stored.get(key);
-            if (known != null && known[0].equals(kind.name() + suffix)) {
-                result.add(new NounColumn(field.name(), field.shape(), kind, known[1], field.indexed()));
+            var plan = stored.plan(field, kind.name());
+            var kept = plan.kept();
+            if (kept != null) {
+                result.add(new NounColumn(field.name(), field.shape(), kind, kept, field.indexed()));
             } else {
                 result.add(add(field, taken, added));
                 putColumn(
-                        db, number, key, kind.name() + suffix, result.getLast().name());
-                if (known != null || !suffix.isEmpty()) {
-                    SqliteSchema.putMeta(db, "stale " + number, "yes");
-                }
+                        db,
+                        number,
+                        plan.key(),
+                        kind.name() + plan.suffix(),
+                        result.getLast().name());
+            }
+            if (plan.needsFilling()) {
+                SqliteSchema.putMeta(db, "stale " + number, "yes");
             }
         }
         return result;
@@ -189,10 +177,7 @@ public final class NounCatalog {
 
     private static NounColumn add(FieldShape field, Set<String> taken, List<String> added) {
         var kind = NounColumn.kind(field.shape());
-        var name = field.name();
-        for (int i = 2; !taken.add(name.toLowerCase(Locale.ROOT)); i++) {
-            name = field.name() + "_" + i;
-        }
+        var name = Columns.freeName(field.name(), free -> taken.add(free.toLowerCase(Locale.ROOT)));
         var column = new NounColumn(field.name(), field.shape(), kind, name, field.indexed());
         added.add(column.quoted() + " " + kind.type());
         if (kind == NounColumn.Kind.KEYED) {

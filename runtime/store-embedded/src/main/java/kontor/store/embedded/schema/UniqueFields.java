@@ -8,7 +8,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.store.embedded.sqlite.SqlConnection;
 
 /** Tracks which fields are unique, so that existing values are claimed when a field becomes unique. */
-public final class UniqueFields {
+final class UniqueFields {
     /** Recorded for a field whose values are claimed. Any other word means that the claims have another spelling, and are made again. */
     private static final String CLAIMED = "addresses";
 
@@ -44,7 +44,7 @@ public final class UniqueFields {
     }
 
     /** Records that all values are claimed. */
-    public static void markClaimed(SqlConnection db, SqliteNounTable table) throws SQLException {
+    static void markClaimed(SqlConnection db, SqliteNounTable table) throws SQLException {
         for (var field : unique(table)) {
             SqliteSchema.putMeta(db, prefix(table) + field.name(), CLAIMED);
         }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.port.Store.Scored;
-import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
 import kontor.store.embedded.Settings;
 import kontor.store.embedded.query.ReaderPool;
@@ -101,10 +100,7 @@ public final class EmbeddingIndex {
     /** Returns the nearest rows that match a filter. The rows are read on {@code pool}. */
     public CompletionStage<List<Scored>> nearest(
             ReaderPool pool, SqliteNounTable table, float[] vector, Filter where, int limit) {
-        Vectors.check(vector);
-        if (!Vectors.says(vector)) {
-            return CompletableFuture.completedStage(List.of());
-        }
+
         return vectorsOf(table)
                 .thenCompose(vectors -> pool.readInTransaction(db -> {
                     var search = new NearestSearch(db, table, where, limit);

@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import kontor.kernel.port.Vectors;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +45,10 @@ public final class VectorTable {
 
     /** A vector in both forms: floats for memory, and a blob for the database. */
     public record EncodedVector(SqliteNounTable table, String id, long version, float[] vector, byte[] blob) {
-        /** Encodes a vector. Refused with KON-3013 when it is invalid. */
+
         public static EncodedVector of(SqliteNounTable table, String id, long version, float[] vector) {
-            Vectors.check(vector);
-            var stored = Vectors.says(vector) ? vector.clone() : new float[0];
-            return new EncodedVector(table, id, version, stored, VectorTable.bytes(stored));
+
+            return new EncodedVector(table, id, version, vector, VectorTable.bytes(vector));
         }
 
         public int bytes() {

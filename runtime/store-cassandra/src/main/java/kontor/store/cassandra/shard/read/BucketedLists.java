@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import kontor.kernel.backend.Parallel;
 import kontor.store.cassandra.cql.Cql;
-import kontor.store.cassandra.cql.Parallel;
 import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.ShardTables.Partition;
 

@@ -1,4 +1,4 @@
-package kontor.store.cassandra.cql;
+package kontor.kernel.backend;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,11 +7,22 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
 
 /** Runs many asynchronous requests, with a limit on how many are in progress. */
 public final class Parallel {
+    /** The number of entities that long work reads at once. */
+    public static final int PAGE = 500;
+
+    /** The concurrency of long work, which leaves the store to the business. */
+    public static final int GENTLY = 8;
+
     private static final int CONCURRENCY = 64;
 
     private Parallel() {}
@@ -29,13 +40,19 @@ public final class Parallel {
 
     /** Sends a request for each item, and returns the results in the items' order. Fails if any request fails. */
     public static <T, R> CompletionStage<List<R>> all(Collection<T> items, Function<T, CompletionStage<R>> request) {
+        return all(items, CONCURRENCY, request);
+    }
+
+    /** Like {@link #all(Collection, Function)}, with at most {@code concurrency} requests at once. */
+    public static <T, R> CompletionStage<List<R>> all(
+            Collection<T> items, int concurrency, Function<T, CompletionStage<R>> request) {
         var list = List.copyOf(items);
         @SuppressWarnings("unchecked")
         var results = (R[]) new Object[list.size()];
         var indexes = IntStream.range(0, list.size()).boxed().toList();
         return each(
                         indexes,
-                        CONCURRENCY,
+                        concurrency,
                         index -> request.apply(list.get(index)).thenAccept(result -> results[index] = result))
                 .thenApply(_ -> new ArrayList<>(Arrays.asList(results)));
     }
@@ -66,6 +83,39 @@ public final class Parallel {
             if (!done.isDone() || done.isCompletedExceptionally()) {
                 return done.thenCompose(_ -> worker(rest, action));
             }
+        }
+    }
+
+    /** Repeats a step for as long as it gives true. */
+    static CompletionStage<Void> repeat(Supplier<CompletionStage<Boolean>> step) {
+        var done = step.get().toCompletableFuture();
+        // Stages that are already complete must not deepen the stack.
+        while (done.state() == Future.State.SUCCESS && done.join()) {
+            done = step.get().toCompletableFuture();
+        }
+        return done.thenCompose(more -> more ? repeat(step) : CompletableFuture.allOf());
+    }
+
+    /** Reads pages of ids, each after the last id of the one before, and works on one at a time, until one is empty. */
+    static CompletionStage<Void> pages(
+            Function<@Nullable String, CompletionStage<List<String>>> read,
+            Function<List<String>, CompletionStage<?>> work) {
+        var last = new AtomicReference<@Nullable String>();
+        return repeat(() -> read.apply(last.get()).thenCompose(ids -> {
+            if (ids.isEmpty()) {
+                return CompletableFuture.completedStage(false);
+            }
+            last.set(ids.getLast());
+            return work.apply(ids).thenApply(_ -> true);
+        }));
+    }
+
+    /** Makes a request, and returns a failed stage if it throws a refusal. */
+    public static <T> CompletionStage<T> catching(Supplier<CompletionStage<T>> request) {
+        try {
+            return request.get();
+        } catch (KontorException e) {
+            return CompletableFuture.failedFuture(e);
         }
     }
 

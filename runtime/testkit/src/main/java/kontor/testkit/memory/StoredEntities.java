@@ -12,13 +12,16 @@ import kontor.kernel.where.RowOrder;
 import org.jspecify.annotations.Nullable;
 
 /** Entities: their rows and histories, by noun and id. */
-final class EntityRows {
+final class StoredEntities {
     private final Map<String, TreeMap<String, Row>> nouns = new HashMap<>();
 
-    /** An entity's current state and its history. */
+    /** An entity's current state, its history and its vector. */
     static final class Row {
         EntityState state = EntityState.NONE;
         final List<EntityEvent> history = new ArrayList<>();
+        float @Nullable [] vector;
+        /** The version that the vector belongs to. */
+        long embedded;
     }
 
     @Nullable
@@ -27,7 +30,7 @@ final class EntityRows {
     }
 
     /** A noun's rows in the order of their ids. */
-    Map<String, Row> of(String noun) {
+    TreeMap<String, Row> of(String noun) {
         return nouns.computeIfAbsent(noun, _ -> new TreeMap<>(RowOrder::compareIds));
     }
 
@@ -35,5 +38,15 @@ final class EntityRows {
         var row = of(stored.noun()).computeIfAbsent(stored.id(), _ -> new Row());
         row.state = stored.after();
         row.history.add(stored.event());
+        if (row.state.deleted()) {
+            row.vector = null;
+        }
+    }
+
+    void rename(String from, String to) {
+        var rows = nouns.remove(from);
+        if (rows != null) {
+            of(to).putAll(rows);
+        }
     }
 }

@@ -1,0 +1,90 @@
+package kontor.kernel.backend;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store.Aggregation;
+import kontor.kernel.port.Store.Figure;
+import kontor.kernel.port.Store.Scored;
+import kontor.kernel.port.Vectors;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Tally;
+import org.jspecify.annotations.Nullable;
+
+/** The requests about entities that need more than one call of {@link EntityRows}, or a rule that all backends share. */
+final class EntityAnswers {
+    private EntityAnswers() {}
+
+    // The time of an entity's events never decreases, so the search ends at the first one that is too old.
+    static CompletionStage<Optional<EntityEvent>> applied(
+            EntityRows rows, String noun, String id, StepKey key, Instant since) {
+        Predicate<EntityEvent> isTooOld = event -> event.time().isBefore(since);
+        Predicate<EntityEvent> isStep =
+                event -> event.key().run().equals(key.run()) && event.key().step() == key.step();
+        return rows.lastEvent(noun, id, isTooOld.or(isStep)).thenApply(last -> last.filter(isTooOld.negate()));
+    }
+
+    // Only counting is left to the backend: a database may add and compare numbers as 64-bit floats.
+    static CompletionStage<List<Figure>> aggregate(
+            EntityRows rows, String noun, Filter where, Aggregation aggregation, int limit) {
+        var tally = new Tally(rows.nouns().model(noun), aggregation);
+        var field = aggregation.field();
+        var by = aggregation.by();
+        CompletionStage<Void> tallied;
+        if (field != null) {
+            var paths = by == null ? List.of(field) : List.of(field, by);
+            tallied = rows.scan(
+                    noun, where, paths, values -> tally.add(tally.group(values.getLast()), values.getFirst()));
+        } else if (by != null) {
+            tallied = rows.countBy(
+                    noun, where, by, (value, count) -> tally.put(tally.group(value), BigDecimal.valueOf(count)));
+        } else {
+            tallied = rows.count(noun, where).thenAccept(count -> tally.put(null, BigDecimal.valueOf(count)));
+        }
+        return tallied.thenApply(_ -> tally.figures(limit));
+    }
+
+    static CompletionStage<Void> embed(EntityRows rows, String noun, String id, long version, float[] vector) {
+        Vectors.check(vector);
+        return rows.embed(noun, id, version, Vectors.says(vector) ? vector.clone() : new float[0]);
+    }
+
+    static CompletionStage<List<Scored>> nearest(
+            EntityRows rows, String noun, float[] vector, Filter where, int limit) {
+        rows.nouns().get(noun);
+        Vectors.check(vector);
+        return Vectors.says(vector) && limit > 0
+                ? rows.nearest(noun, vector, where, limit)
+                : CompletableFuture.completedStage(List.of());
+    }
+
+    static <T> CompletionStage<List<T>> entities(
+            EntityRows rows,
+            String afterNoun,
+            @Nullable String afterId,
+            int limit,
+            BiFunction<String, String, T> entity) {
+        var found = new ArrayList<T>();
+        var nouns = rows.nouns().models().stream()
+                .map(NounModel::name)
+                .filter(noun -> noun.compareTo(afterNoun) >= 0)
+                .toList();
+        return Parallel.each(
+                        nouns,
+                        1,
+                        noun -> found.size() >= limit
+                                ? CompletableFuture.allOf()
+                                : rows.allIds(noun, noun.equals(afterNoun) ? afterId : null, limit - found.size())
+                                        .thenAccept(ids -> ids.forEach(id -> found.add(entity.apply(noun, id)))))
+                .thenApply(_ -> found);
+    }
+}

@@ -1,0 +1,177 @@
+package kontor.kernel.backend;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.EntityStore;
+import kontor.kernel.port.PageItems;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Claim;
+import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Filter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The port of entities: their rows, events, claims and vectors. Rows and events are written with the records of their shard. A backend
+ * overrides a default method only where it has a shortcut or the need that the method describes. Any method may throw its refusal.
+ */
+public interface EntityRows extends Histories {
+    // --- tables
+
+    /** Returns the tables in use. */
+    Nouns<?> nouns();
+
+    /** Returns the names under which nouns have tables, whichever nouns are in use. */
+    CompletionStage<List<String>> storedNouns();
+
+    /** Creates the tables and {@link Columns} that these nouns lack, and switches to them. */
+    CompletionStage<Void> migrate(Collection<NounModel> models);
+
+    /** The part of a noun's existing entities that a migration leaves to be filled. */
+    enum Gap {
+        /** The values of new columns. */
+        VALUES,
+        /** The claims of fields that have become unique. */
+        CLAIMS
+    }
+
+    /** Returns the nouns in use that have this gap. A gap outlives a crash. */
+    Set<String> unfilled(Gap gap);
+
+    /** Records that a gap is filled. */
+    CompletionStage<Void> filled(NounModel noun, Gap gap);
+
+    /** Fills a gap. A backend that nodes share lets one of them at a time do so, and skips what another has done. */
+    default CompletionStage<?> once(String noun, Supplier<CompletionStage<?>> filling) {
+        return filling.get();
+    }
+
+    /**
+     * Returns, by noun, when it first got a column after an instant that a node with the previous release does not fill. Only a backend
+     * that nodes share has any.
+     */
+    default CompletionStage<Map<String, Instant>> columnsAdded(Instant after) {
+        return CompletableFuture.completedStage(Map.of());
+    }
+
+    // --- rows
+
+    /** Returns the ids after an id, in ascending order, those of deleted entities included. */
+    CompletionStage<List<String>> allIds(String noun, @Nullable String after, int limit);
+
+    /** Like {@link #allIds}, in the order in which entities are verified and rebuilt. Of two with a unique value, the first keeps it. */
+    default CompletionStage<List<String>> idsAsStored(String noun, @Nullable String after, int limit) {
+        return allIds(noun, after, limit);
+    }
+
+    /** Passes the values at these paths of each matching row to a consumer, one row at a time and in any order. */
+    CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values);
+
+    /** Counts the matching rows. */
+    default CompletionStage<Long> count(String noun, Filter where) {
+        var count = new AtomicLong();
+        return scan(noun, where, List.of(), _ -> count.incrementAndGet()).thenApply(_ -> count.get());
+    }
+
+    /** Passes the values at a path of the matching rows to a consumer, each with a number of rows. A value may come more than once. */
+    default CompletionStage<Void> countBy(String noun, Filter where, String path, ObjLongConsumer<JsonNode> counts) {
+        return scan(noun, where, List.of(path), values -> counts.accept(values.getFirst(), 1));
+    }
+
+    /** Overwrites rows with the states that their events give. A write of the entity since its head was read must win. */
+    CompletionStage<Void> replace(NounModel noun, List<Rebuilt> rows);
+
+    /**
+     * An entity as its events give it.
+     *
+     * @param mark the mark of its {@link Head}
+     * @param born the version at which it was last created
+     */
+    record Rebuilt(String id, long mark, EntityState entity, long born) {}
+
+    /** Returns the number of rows that are held in memory for one {@link #replace}. */
+    default int batchSize() {
+        return 32;
+    }
+
+    @Override
+    default CompletionStage<Optional<Head>> head(String noun, String id) {
+        return entity(noun, id).thenApply(row -> row.map(found -> new Head(found.version(), 0)));
+    }
+
+    // --- events
+
+    /** Returns a {@linkplain PageItems page} of the events with a version above {@code after}, in order. */
+    CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
+
+    /** Returns an entity's newest event that passes a test, and reads no further back. */
+    CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test);
+
+    @Override
+    default CompletionStage<Void> replay(String noun, String id, long version, Consumer<EntityEvent> events) {
+        var last = new AtomicLong();
+        return Parallel.repeat(() -> history(noun, id, last.get(), (int) Math.min(Parallel.PAGE, version - last.get()))
+                .thenApply(page -> {
+                    page.forEach(events);
+                    last.set(page.isEmpty() ? version : page.getLast().version());
+                    return last.get() < version;
+                }));
+    }
+
+    /** Runs reads on one snapshot. A backend without snapshots overrides {@link #awaitWrites} instead. */
+    default <T> CompletionStage<T> snapshot(Function<Histories, CompletionStage<T>> reads) {
+        return CompletableFuture.completedStage(this).thenCompose(reads);
+    }
+
+    /** Waits for the writes in progress after an entity has looked faulty so many times. Returns whether to look again. */
+    default CompletionStage<Boolean> awaitWrites(int times) {
+        return CompletableFuture.completedStage(false);
+    }
+
+    // --- claims
+
+    /** See {@link EntityStore#claim}. */
+    CompletionStage<Optional<String>> claim(Claim claim);
+
+    /** Makes many claims, and returns their results in order. They must be durable only once a gap is {@link #filled}. */
+    default CompletionStage<List<Optional<String>>> claimAll(List<Claim> claims) {
+        return Parallel.all(claims, Parallel.GENTLY, this::claim);
+    }
+
+    /** See {@link EntityStore#release}. */
+    CompletionStage<Void> release(Claim claim);
+
+    // --- vectors; a backend without an index gets the two searches from VectorScan
+
+    /** See {@link EntityStore#embed}. The vector is valid and the backend's to keep; it is empty if it has no direction. */
+    CompletionStage<Void> embed(String noun, String id, long version, float[] vector);
+
+    /** See {@link Queries#nearest}. The vector is valid and has a direction. */
+    CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit);
+
+    /** Returns the ids after an id, in ascending order, of the rows that have no vector, or one that is neither empty nor of this length. */
+    CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit);
+
+    // --- the node's log
+
+    /** Logs the progress of filling. */
+    default void inform(String text) {}
+
+    /** Logs a unique value that could not be claimed. */
+    default void warn(String text) {}
+}

@@ -1,0 +1,150 @@
+package kontor.kernel.backend;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import kontor.kernel.backend.EntityRows.Gap;
+import kontor.kernel.backend.EntityRows.Rebuilt;
+import kontor.kernel.backend.Histories.Head;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Claim;
+import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Condition.Operator;
+
+/** Rebuilds a noun's rows from its events and claims their unique values, while the entities continue to write. */
+public final class Rebuild {
+    private static final int LOG_EVERY = 10_000;
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+
+    private final EntityRows rows;
+    private final NounModel noun;
+
+    public Rebuild(EntityRows rows, String noun) {
+        this.rows = rows;
+        this.noun = rows.nouns().model(noun);
+    }
+
+    /** Fills the gaps that a migration has left. */
+    static CompletionStage<Void> fill(EntityRows rows) {
+        return Parallel.each(rows.unfilled(Gap.VALUES), 1, noun -> rows.once(noun, new Rebuild(rows, noun)::fillValues))
+                .thenCompose(_ -> Parallel.each(
+                        rows.unfilled(Gap.CLAIMS), 1, noun -> rows.once(noun, new Rebuild(rows, noun)::fillClaims)));
+    }
+
+    /** Rebuilds the rows that were written since a column was added after an instant, perhaps by a node that does not know it. */
+    static CompletionStage<Void> refill(EntityRows rows, Queries lists, Instant after) {
+        return rows.columnsAdded(after)
+                .thenCompose(added -> Parallel.each(added.entrySet(), 1, one -> {
+                    var written = new Filter.Compare(
+                            "updatedAt", Operator.GTE, Json.of(one.getValue().minus(MAX_CLOCK_SKEW)));
+                    return Parallel.pages(
+                            last -> lists.ids(one.getKey(), written, last, Parallel.PAGE),
+                            new Rebuild(rows, one.getKey())::page);
+                }));
+    }
+
+    /** Rebuilds all rows, and returns their number. Reports progress in rows. */
+    public CompletionStage<Long> all(LongConsumer progress) {
+        var done = new AtomicLong();
+        return eachPage(Gap.VALUES, ids -> page(ids).thenRun(() -> progress.accept(done.addAndGet(ids.size()))))
+                .thenApply(_ -> done.get());
+    }
+
+    private CompletionStage<Long> fillValues() {
+        rows.inform("a field of " + noun.name()
+                + " has a new type, default or index: its rows are rebuilt from its events");
+        return all(done -> {
+            if (done % LOG_EVERY == 0) {
+                rows.inform(done + " rows of " + noun.name() + " done");
+            }
+        });
+    }
+
+    private CompletionStage<Void> fillClaims() {
+        return eachPage(
+                Gap.CLAIMS,
+                ids -> rows.snapshot(store -> Parallel.all(
+                                ids,
+                                Parallel.GENTLY,
+                                id -> store.entity(noun.name(), id)
+                                        .thenApply(row -> Verify.claimsOf(noun, id, row.orElse(EntityState.NONE)))))
+                        .thenCompose(claims ->
+                                claim(claims.stream().flatMap(List::stream).toList())));
+    }
+
+    private CompletionStage<Void> eachPage(Gap gap, Function<List<String>, CompletionStage<?>> work) {
+        return Parallel.pages(after -> rows.idsAsStored(noun.name(), after, Parallel.PAGE), work)
+                .thenCompose(_ -> rows.filled(noun, gap));
+    }
+
+    private CompletionStage<Void> page(List<String> ids) {
+        return Parallel.each(
+                Parallel.chunks(ids, rows.batchSize()),
+                1,
+                batch -> rows.snapshot(store -> Parallel.all(batch, Parallel.GENTLY, id -> fold(store, noun, id)))
+                        .thenCompose(found ->
+                                replace(found.stream().flatMap(Optional::stream).toList())));
+    }
+
+    /** Folds an entity's events up to the version of its row. Refused if its history ends before that. */
+    public static CompletionStage<Optional<Rebuilt>> fold(Histories store, NounModel noun, String id) {
+        return store.head(noun.name(), id)
+                .thenCompose(head -> head.isEmpty()
+                        ? CompletableFuture.completedStage(Optional.empty())
+                        : fold(store, noun, id, head.get()).thenApply(Optional::of));
+    }
+
+    private static CompletionStage<Rebuilt> fold(Histories store, NounModel noun, String id, Head head) {
+        var fold = new Object() {
+            EntityState entity = EntityState.NONE;
+            long born;
+        };
+        return store.replay(noun.name(), id, head.version(), event -> {
+                    fold.entity = Entities.evolve(noun, fold.entity, event);
+                    fold.born = event.kind() == EntityEvent.Kind.CREATED ? event.version() : fold.born;
+                })
+                .thenApply(_ -> {
+                    if (fold.entity.version() < head.version()) {
+                        throw new KontorException(
+                                Code.STORE_FAILED,
+                                noun.name() + " '" + id + "' is at version " + head.version()
+                                        + ", but its history ends at " + fold.entity.version()
+                                        + "; its row was left as it is. Restore the store from a backup");
+                    }
+                    return new Rebuilt(id, head.mark(), fold.entity, fold.born);
+                });
+    }
+
+    private CompletionStage<Void> replace(List<Rebuilt> batch) {
+        var claims = batch.stream()
+                .flatMap(row -> Verify.claimsOf(noun, row.id(), row.entity()).stream())
+                .toList();
+        return rows.replace(noun, batch).thenCompose(_ -> claim(claims));
+    }
+
+    // At worst, a value that the entity releases in the meantime stays claimed: the next claimant asks the entity.
+    private CompletionStage<Void> claim(List<Claim> claims) {
+        if (claims.isEmpty()) {
+            return CompletableFuture.allOf();
+        }
+        return rows.claimAll(claims).thenAccept(owners -> {
+            for (int i = 0; i < claims.size(); i++) {
+                var claim = claims.get(i);
+                owners.get(i).ifPresent(owner -> rows.warn(Verify.claimedByOther(claim, owner)));
+            }
+        });
+    }
+}

@@ -1,0 +1,171 @@
+package kontor.kernel.backend;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Store.Claim;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the hash chain, the row and the claims of every entity, and gives a sentence for the first problem of each. */
+public final class Verify {
+    /** The maximum number of problems that are reported. */
+    public static final int MOST_PROBLEMS = 100;
+
+    private final EntityRows rows;
+    private final List<String> problems = new ArrayList<>();
+    private long done;
+
+    private Verify(EntityRows rows) {
+        this.rows = rows;
+    }
+
+    static CompletionStage<List<String>> all(EntityRows rows, LongConsumer progress) {
+        var verify = new Verify(rows);
+        return Parallel.each(rows.nouns().models(), 1, noun -> verify.noun(noun, progress))
+                .thenApply(_ -> verify.problems.stream().limit(MOST_PROBLEMS).toList());
+    }
+
+    /** Returns those of all problems that concern a noun, or all of them if it is null. */
+    public static List<String> about(@Nullable String noun, List<String> all) {
+        // A truncated list may lack the noun's problems, so it is reported unfiltered.
+        return noun == null || all.size() >= MOST_PROBLEMS
+                ? all
+                : all.stream().filter(one -> one.startsWith(noun + " '")).toList();
+    }
+
+    // Ids are read again after each page, so a store that is closed or away fails the check instead of looking damaged.
+    private CompletionStage<Void> noun(NounModel noun, LongConsumer progress) {
+        return Parallel.pages(
+                after -> rows.idsAsStored(noun.name(), after, Parallel.PAGE)
+                        .thenApply(ids -> problems.size() < MOST_PROBLEMS ? ids : List.of()),
+                ids -> page(noun, ids).thenAccept(found -> {
+                    found.forEach(problem -> problem.ifPresent(problems::add));
+                    done += ids.size();
+                    progress.accept(done);
+                }));
+    }
+
+    // A byte that breaks a row's or an event's JSON fails the whole page. Its entities are then read one by one.
+    private CompletionStage<List<Optional<String>>> page(NounModel noun, List<String> ids) {
+        return rows.snapshot(store -> Parallel.all(ids, Parallel.GENTLY, id -> new Check(noun, id).repeated(store, 1)))
+                .exceptionallyCompose(_ -> Parallel.all(ids, Parallel.GENTLY, id -> {
+                    var check = new Check(noun, id);
+                    return rows.snapshot(store -> check.repeated(store, 1)).exceptionally(check::unreadable);
+                }));
+    }
+
+    /** Returns the claims that an entity must have. */
+    static List<Claim> claimsOf(NounModel noun, String id, EntityState entity) {
+        return UniqueValues.held(noun, entity).stream()
+                .map(value -> UniqueValues.claim(noun, id, value, entity.version()))
+                .toList();
+    }
+
+    static String claimedByOther(Claim claim, String owner) {
+        return name(claim.noun(), claim.id()) + value(claim) + "is claimed by '" + owner
+                + "', and only one may have it; change one of the two";
+    }
+
+    private static String name(String noun, String id) {
+        return noun + " '" + id + "': ";
+    }
+
+    private static String value(Claim claim) {
+        return "its " + claim.field() + " '" + claim.value() + "' ";
+    }
+
+    /** The check of one entity. */
+    private final class Check {
+        private final NounModel noun;
+        private final String id;
+        private boolean hasRow;
+        private EntityState folded = EntityState.NONE;
+        private @Nullable String broken;
+
+        Check(NounModel noun, String id) {
+            this.noun = noun;
+            this.id = id;
+        }
+
+        CompletionStage<Optional<String>> repeated(Histories store, int times) {
+            return store.entity(noun.name(), id)
+                    .thenCompose(row -> row.isEmpty()
+                            ? completedStage(Optional.of(name(noun.name(), id) + "its row is not found by its id"))
+                            : history(store, row.get()))
+                    .thenCompose(problem -> problem.isEmpty()
+                            ? completedStage(problem)
+                            : rows.awaitWrites(times)
+                                    .thenCompose(again -> again
+                                            ? new Check(noun, id).repeated(store, times + 1)
+                                            : completedStage(problem)));
+        }
+
+        private CompletionStage<Optional<String>> history(Histories store, EntityState row) {
+            hasRow = true;
+            return store.replay(noun.name(), id, row.version(), this::add).thenCompose(_ -> {
+                var problem = broken == null ? difference(row) : broken;
+                return problem == null ? claims(store) : completedStage(Optional.of(name(noun.name(), id) + problem));
+            });
+        }
+
+        private void add(EntityEvent event) {
+            if (broken != null) {
+                return;
+            }
+            long version = folded.version() + 1;
+            if (event.version() != version) {
+                broken = "version " + version + " is missing from its history (found " + event.version() + ")";
+            } else if (!Entities.chained(folded.hash(), event)) {
+                broken = "the hash of version " + version + " does not follow from what is recorded";
+            } else {
+                folded = Entities.evolve(noun, folded, event);
+            }
+        }
+
+        private @Nullable String difference(EntityState row) {
+            if (folded.version() != row.version()) {
+                return "its row is at version " + row.version() + ", its history at " + folded.version();
+            }
+            return folded.equals(row)
+                    ? null
+                    : "its row differs from its history; `kontor rebuild " + noun.name() + "` rebuilds it";
+        }
+
+        private CompletionStage<Optional<String>> claims(Histories store) {
+            return Parallel.all(
+                            claimsOf(noun, id, folded),
+                            claim -> store.claimant(claim).thenApply(owner -> problem(claim, owner)))
+                    .thenApply(found -> found.stream().flatMap(Optional::stream).findFirst());
+        }
+
+        private Optional<String> problem(Claim claim, Optional<String> owner) {
+            return owner.isEmpty()
+                    ? Optional.of(name(noun.name(), id) + value(claim) + "is not claimed; `kontor rebuild "
+                            + noun.name() + "` claims it")
+                    : owner.filter(other -> !other.equals(id)).map(other -> claimedByOther(claim, other));
+        }
+
+        // A parser's message would quote the data.
+        Optional<String> unreadable(Throwable failure) {
+            var cause = Futures.cause(failure);
+            var part = hasRow
+                    ? "its history cannot be read at or after version " + (folded.version() + 1)
+                    : "its row cannot be read";
+            var reason = cause instanceof KontorException known
+                    ? known.code()
+                    : cause.getClass().getSimpleName();
+            return Optional.of(name(noun.name(), id) + part + " (" + reason + ")");
+        }
+    }
+}

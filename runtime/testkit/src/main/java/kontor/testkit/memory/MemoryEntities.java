@@ -1,0 +1,220 @@
+package kontor.testkit.memory;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import kontor.kernel.backend.Histories;
+import kontor.kernel.backend.Nouns;
+import kontor.kernel.backend.VectorScan;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.port.PageItems;
+import kontor.kernel.port.Store.Claim;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Matching;
+import kontor.testkit.memory.StoredEntities.Row;
+import org.jspecify.annotations.Nullable;
+
+/** The port of entities in memory. */
+final class MemoryEntities implements VectorScan {
+    private final MemoryTables tables;
+    private final StoredEntities entities;
+    private final Nouns<NounModel> nouns = new Nouns<>(noun -> noun);
+    private final Map<Place, Claim> claims = new HashMap<>();
+    private final Set<String> stale = ConcurrentHashMap.newKeySet();
+
+    private record Place(String noun, String field, String value) {
+        static Place of(Claim claim) {
+            return new Place(claim.noun(), claim.field(), claim.value());
+        }
+    }
+
+    MemoryEntities(MemoryTables tables, Collection<NounModel> models) {
+        this.tables = tables;
+        this.entities = tables.entities;
+        nouns.use(models);
+    }
+
+    private Optional<Row> row(String noun, String id) {
+        return Optional.ofNullable(entities.get(noun, id));
+    }
+
+    // --- tables
+
+    @Override
+    public Nouns<NounModel> nouns() {
+        return nouns;
+    }
+
+    @Override
+    public CompletionStage<List<String>> storedNouns() {
+        return tables.now(() -> nouns.inOrder().stream().map(NounModel::name).toList());
+    }
+
+    // A row is one JSON object, so any change of its noun leaves all of it to a rebuild.
+    @Override
+    public CompletionStage<Void> migrate(Collection<NounModel> models) {
+        return tables.done(() -> {
+            for (var noun : models) {
+                if (!nouns.inOrder().contains(noun)) {
+                    noun.names().forEach(earlier -> entities.rename(earlier, noun.name()));
+                    stale.add(noun.name());
+                }
+            }
+            nouns.use(models);
+        });
+    }
+
+    @Override
+    public Set<String> unfilled(Gap gap) {
+        return gap == Gap.VALUES ? Set.copyOf(stale) : Set.of();
+    }
+
+    @Override
+    public CompletionStage<Void> filled(NounModel noun, Gap gap) {
+        return tables.done(() -> stale.remove(noun.name()));
+    }
+
+    // --- rows
+
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return tables.now(() -> row(noun, id).map(row -> row.state));
+    }
+
+    @Override
+    public CompletionStage<List<String>> allIds(String noun, @Nullable String after, int limit) {
+        return tables.now(() -> entities.of(noun).tailMap(after == null ? "" : after, after == null).keySet().stream()
+                .limit(limit)
+                .toList());
+    }
+
+    private void eachMatching(String noun, Filter where, BiConsumer<String, Row> rows) {
+        var model = nouns.get(noun);
+        entities.of(noun).forEach((id, row) -> {
+            if (row.state.exists() && Matching.test(where, model, id, row.state)) {
+                rows.accept(id, row);
+            }
+        });
+    }
+
+    List<EntityRow> matching(String noun, Filter where) {
+        var found = new ArrayList<EntityRow>();
+        eachMatching(noun, where, (id, row) -> found.add(new EntityRow(id, row.state)));
+        return found;
+    }
+
+    @Override
+    public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
+        return tables.done(() -> eachMatching(
+                noun,
+                where,
+                (id, row) -> values.accept(paths.stream()
+                        .map(path -> Matching.value(row.state, id, path))
+                        .toList())));
+    }
+
+    @Override
+    public CompletionStage<Void> replace(NounModel noun, List<Rebuilt> rows) {
+        return tables.done(() ->
+                rows.forEach(rebuilt -> row(noun.name(), rebuilt.id()).ifPresent(row -> {
+                    // The hash differs after a write, and after an erasure.
+                    row.state =
+                            row.history.getLast().hash().equals(rebuilt.entity().hash())
+                                    ? rebuilt.entity()
+                                    : Entities.fold(noun, EntityState.NONE, row.history);
+                })));
+    }
+
+    // --- events
+
+    private List<EntityEvent> events(String noun, String id) {
+        return row(noun, id).map(row -> row.history).orElse(List.of());
+    }
+
+    @Override
+    public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
+        return tables.now(() -> {
+            var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
+            for (var event : events(noun, id)) {
+                if (event.version() > after && !page.add(event)) {
+                    break;
+                }
+            }
+            return page.items();
+        });
+    }
+
+    @Override
+    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+        return tables.now(
+                () -> events(noun, id).reversed().stream().filter(test).findFirst());
+    }
+
+    @Override
+    public <T> CompletionStage<T> snapshot(Function<Histories, CompletionStage<T>> reads) {
+        synchronized (tables) {
+            return VectorScan.super.snapshot(reads);
+        }
+    }
+
+    // --- claims
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        return tables.now(() -> {
+            var kept = claims.merge(
+                    Place.of(claim),
+                    claim,
+                    (before, _) ->
+                            before.id().equals(claim.id()) && claim.version() > before.version() ? claim : before);
+            return Optional.of(kept.id()).filter(owner -> !owner.equals(claim.id()));
+        });
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claimant(Claim claim) {
+        return tables.now(() -> Optional.ofNullable(claims.get(Place.of(claim))).map(Claim::id));
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return tables.done(() -> claims.computeIfPresent(
+                Place.of(claim),
+                (_, kept) -> kept.id().equals(claim.id()) && kept.version() <= claim.version() ? null : kept));
+    }
+
+    // --- vectors
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        return tables.done(() -> row(noun, id)
+                .filter(row -> row.state.exists() && (row.vector == null || version >= row.embedded))
+                .ifPresent(row -> {
+                    row.vector = vector;
+                    row.embedded = version;
+                }));
+    }
+
+    @Override
+    public CompletionStage<Void> scanVectors(
+            String noun, Filter where, BiConsumer<EntityRow, float @Nullable []> rows) {
+        return tables.done(() ->
+                eachMatching(noun, where, (id, row) -> rows.accept(new EntityRow(id, row.state), row.vector)));
+    }
+}
