@@ -37,7 +37,8 @@ final class Scheduler extends AbstractActorWithTimers {
     private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
     // The keys of the heap's timers: the same timer may come from both the store and the shard actor.
     private final Set<Key> known = new HashSet<>();
-    private final Map<String, Instant> ticks = new HashMap<>();
+    // The timers of the schedules and of the gates, by the command that each sends. A later one replaces it.
+    private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     // Timers beyond the horizon that were set during a read of the store, which may not see them.
     private final List<Due> addedDuringRead = new ArrayList<>();
     private Instant horizon;
@@ -80,10 +81,8 @@ final class Scheduler extends AbstractActorWithTimers {
     public Receive createReceive() {
         return receiveBuilder()
                 .match(Due.class, this::add)
-                .match(Effect.TickTimer.class, tick -> {
-                    ticks.put(tick.rule(), tick.at());
-                    plan();
-                })
+                .match(Effect.TickTimer.class, tick -> setAlarm(new ShardCommand.TickDue(tick.rule()), tick.at()))
+                .match(Effect.GateTimer.class, gates -> setAlarm(new ShardCommand.GatesDue(), gates.at()))
                 .match(Wake.class, _ -> fireDue())
                 .match(Refilled.class, this::refilled)
                 .match(RefillFailed.class, _ -> {
@@ -104,6 +103,11 @@ final class Scheduler extends AbstractActorWithTimers {
         }
     }
 
+    private void setAlarm(ShardCommand command, Instant at) {
+        alarms.put(command, at);
+        plan();
+    }
+
     private void plan() {
         var now = now();
         var at = now.plus(MAX_SLEEP);
@@ -114,8 +118,8 @@ final class Scheduler extends AbstractActorWithTimers {
         if (!reading && refillAt().isBefore(at)) {
             at = refillAt();
         }
-        for (var tick : ticks.values()) {
-            at = tick.isBefore(at) ? tick : at;
+        for (var alarm : alarms.values()) {
+            at = alarm.isBefore(at) ? alarm : at;
         }
         var pause = Duration.between(now, at);
         getTimers().startSingleTimer(NEXT, new Wake(), pause.isNegative() ? Duration.ZERO : pause.plusMillis(1));
@@ -132,10 +136,10 @@ final class Scheduler extends AbstractActorWithTimers {
             known.remove(new Key(due));
             shardActor.accept(new ShardCommand.Woken(due));
         }
-        ticks.entrySet().removeIf(tick -> {
-            var due = !tick.getValue().isAfter(now);
+        alarms.entrySet().removeIf(alarm -> {
+            var due = !alarm.getValue().isAfter(now);
             if (due) {
-                shardActor.accept(new ShardCommand.TickDue(tick.getKey()));
+                shardActor.accept(alarm.getKey());
             }
             return due;
         });

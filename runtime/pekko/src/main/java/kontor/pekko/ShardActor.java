@@ -295,7 +295,7 @@ final class ShardActor {
                 FrameBatches.ofEnvelopes(envelopes).forEach(some -> route(to, new ShardCommand.Deliver(shard, some)));
             case Effect.Acknowledge(var to, var taken) -> route(to, new ShardCommand.Acknowledged(shard, taken));
             case Effect.Timer(var due) -> scheduler.tell(due);
-            case Effect.TickTimer tick -> scheduler.tell(tick);
+            case Effect.TickTimer _, Effect.GateTimer _ -> scheduler.tell(effect);
             case Effect.Load(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));

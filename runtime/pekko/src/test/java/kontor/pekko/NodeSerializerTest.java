@@ -70,6 +70,7 @@ class NodeSerializerTest {
             ShardCommand.Watch.class,
             ShardCommand.NotLoaded.class,
             ShardCommand.TickFound.class,
+            ShardCommand.GatesDue.class,
             ShardCommand.TickDue.class);
 
     private static final LiveModel MODELS = new LiveModel(LocalCluster.MODEL);

@@ -37,7 +37,7 @@ class PlantedBugsTest {
                 "entity/EntityMachine",
                 "attempts.applied(event.key(), steps.element().request().first(), event.time());",
                 ""),
-        TICK_NAMED_BY_THE_WALL_CLOCK("shard/Inbox", "Ticks.id(rule, tick)", "Ticks.id(rule, now)"),
+        TICK_NAMED_BY_THE_WALL_CLOCK("shard/Inbox", "tickId(rule, tick)", "tickId(rule, now)"),
         ROW_WITHOUT_ITS_VERSION(
                 "entity/Entities", "new EntityState(version, created,", "new EntityState(state.version(), created,"),
         EFFECT_BEFORE_ITS_RECORD(

@@ -12,14 +12,14 @@ import java.util.Set;
 final class AdmittedRuns {
     private static final int WINDOW = 64;
 
-    private final SuspendedRuns suspended;
+    private final PendingReads reads;
     private final SequencedSet<String> toExecute = new LinkedHashSet<>();
     private final SequencedSet<String> toEnd = new LinkedHashSet<>();
     private final Set<String> executing = new HashSet<>();
     private final Set<String> ending = new HashSet<>();
 
-    AdmittedRuns(SuspendedRuns suspended) {
-        this.suspended = suspended;
+    AdmittedRuns(PendingReads reads) {
+        this.reads = reads;
     }
 
     void add(String run, boolean onlyToEnd) {
@@ -39,16 +39,16 @@ final class AdmittedRuns {
             var run = toExecute.removeFirst();
             if (executing.size() < WINDOW) {
                 executing.add(run);
-                suspended.load(run, out);
+                reads.request(run, out);
             } else {
-                suspended.answered(run);
+                reads.answered(run);
             }
         }
         // These end as soon as they are read, so their window cannot stall.
         while (!toEnd.isEmpty() && ending.size() < WINDOW) {
             var run = toEnd.removeFirst();
             ending.add(run);
-            suspended.load(run, out);
+            reads.request(run, out);
         }
     }
 }

@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import kontor.kernel.flow.GateSignal.Leave;
@@ -11,68 +12,75 @@ import kontor.kernel.flow.Superseded;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The superseded runs of a shard. Each waits for the end of the run in its place, and passes the news on to its own predecessor. */
 final class Debounces {
+    private final ShardContext context;
+    private final Outbox outbox;
+    private final PassTable passes;
+
     /** The error of a run that is {@link Status#DROPPED}. */
     static final Refused DROPPED = new Refused(
             Code.SUPERSEDED_IN_VAIN,
             "a newer message took its place, and that run did not complete; look at the run that its result names");
 
-    private final Settings settings;
-    private final Passes passes;
-
     /** Runs that can pass the news on before they are read. Without this, a long chain would take a read for each link. */
     private final Deque<String> settled = new ArrayDeque<>();
 
-    Debounces(Settings settings, Passes passes) {
-        this.settings = settings;
+    Debounces(ShardContext context, Outbox outbox, PassTable passes) {
+        this.context = context;
+        this.outbox = outbox;
         this.passes = passes;
     }
 
-    void supersede(Supersede signal, Out out) {
+    void supersede(Supersede signal, Instant now, Out out) {
         var pass = passes.of(signal.run());
         if (pass != null && pass.status() == Status.QUEUED) {
             passes.save(pass.supersededBy(signal.by()).superseding(signal.supersedes()), out);
         } else {
-            cancel(signal.supersedes(), out);
+            cancel(signal.supersedes(), now, out);
         }
     }
 
     /** Cancels the predecessor of a run that was cancelled before it knew of it. */
-    void cancel(@Nullable Superseded older, Out out) {
+    void cancel(@Nullable Superseded older, Instant now, Out out) {
         if (older != null) {
-            send(older, Fate.IS_CANCELLED, null, null, out);
+            send(older, Fate.IS_CANCELLED, null, null, now, out);
         }
     }
 
     /** Tells the predecessor of a run that has ended. */
-    void ended(RunRecord run, Superseded older, Out out) {
+    void ended(RunRecord run, Superseded older, Instant now, Out out) {
         var code = run.error() == null ? "" : run.error().code();
         if (Code.PERSON_FORGOTTEN.is(code) || Code.FORGOTTEN_WITH_WORK_LEFT.is(code)) {
-            send(older, Fate.EXECUTES, run.id(), passes.takeTurn(run.id()), out);
+            send(older, Fate.EXECUTES, run.id(), passes.takeTurn(run.id()), now, out);
         } else {
-            send(older, run.state() == RunState.COMPLETED ? Fate.COMPLETES : Fate.IS_CANCELLED, run.id(), null, out);
+            send(
+                    older,
+                    run.state() == RunState.COMPLETED ? Fate.COMPLETES : Fate.IS_CANCELLED,
+                    run.id(),
+                    null,
+                    now,
+                    out);
         }
     }
 
-    private void send(Superseded older, Fate fate, @Nullable String by, @Nullable Leave turn, Out out) {
-        passes.send(older.gate().shard(settings.shards()), new Settle(older, fate, by, turn), out);
+    private void send(Superseded older, Fate fate, @Nullable String by, @Nullable Leave turn, Instant now, Out out) {
+        outbox.signal(older.gate().shard(context.shards()), new Settle(older, fate, by, turn), now, out);
     }
 
-    void settle(Settle signal, Out out) {
-        if (signal.to().shard() != settings.shard()) {
-            passes.send(signal.to().shard(), signal, out);
+    void settle(Settle signal, Instant now, Out out) {
+        if (signal.to().shard() != context.shard()) {
+            outbox.signal(signal.to().shard(), signal, now, out);
             return;
         }
         var pass = passes.of(signal.to().run());
         if (pass != null && pass.status() == Status.SUPERSEDED) {
             if (signal.fate() == Fate.EXECUTES) {
                 // As a retry, it looks for a newer message that has run meanwhile.
-                passes.next(pass.reinstated(LoadedRun.Start.RETRY.name()), out);
+                passes.next(pass.reinstated(LoadedRun.Start.RETRY.name()), now, out);
             } else {
                 var named = signal.by() == null ? pass : pass.supersededBy(signal.by());
                 passes.due(named.in(signal.fate() == Fate.COMPLETES ? Status.ENDING : Status.DROPPED), out);
@@ -80,18 +88,18 @@ final class Debounces {
             }
         }
         if (signal.turn() != null) {
-            passes.release(signal.turn(), out);
+            passes.release(signal.turn(), now, out);
         }
     }
 
     /** Passes the news of one run on; returns false if there is none. */
-    boolean step(Out out) {
+    boolean step(Instant now, Out out) {
         var run = settled.poll();
         var pass = run == null ? null : passes.of(run);
         if (pass != null && pass.supersedes() != null) {
             passes.save(pass.superseding(null), out);
             var fate = pass.status() == Status.ENDING ? Fate.COMPLETES : Fate.IS_CANCELLED;
-            send(pass.supersedes(), fate, pass.run(), null, out);
+            send(pass.supersedes(), fate, pass.run(), null, now, out);
         }
         return run != null;
     }

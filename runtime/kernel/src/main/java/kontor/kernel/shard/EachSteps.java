@@ -19,7 +19,6 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
-import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.sdk.spi.Code;
@@ -30,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  * {@code all} and {@code first} are pages of one row, which report an outcome.
  */
 final class EachSteps {
-    private final Settings settings;
+    private final ShardContext context;
     private final Outbox outbox;
-    private final Runs runs;
+    private final PendingReads reads;
+    private final int pageSize;
+    private final int pagesInFlight;
     private final Map<String, OpenStep> open = new HashMap<>();
 
     private static final class OpenStep {
@@ -62,10 +63,18 @@ final class EachSteps {
         }
     }
 
-    EachSteps(Settings settings, Outbox outbox, Runs runs, ShardSnapshot snapshot) {
-        this.settings = settings;
+    EachSteps(
+            ShardContext context,
+            Outbox outbox,
+            PendingReads reads,
+            int pageSize,
+            int pagesInFlight,
+            ShardSnapshot snapshot) {
+        this.context = context;
         this.outbox = outbox;
-        this.runs = runs;
+        this.reads = reads;
+        this.pageSize = pageSize;
+        this.pagesInFlight = pagesInFlight;
         snapshot.each()
                 .forEach(each ->
                         open.put(key(each.run(), each.step()), new OpenStep(each.run(), each.step(), each.state())));
@@ -75,11 +84,11 @@ final class EachSteps {
         return run + "." + step;
     }
 
-    void recover(List<OpenEach> steps, Instant now, Out out) {
+    void recover(List<OpenEach> steps, Moment now, Out out) {
         steps.forEach(each -> advance(open.get(key(each.run(), each.step())), now, out));
     }
 
-    void open(String run, int step, EachState state, Instant now, Out out) {
+    void open(String run, int step, EachState state, Moment now, Out out) {
         var each = new OpenStep(run, step, state);
         open.put(key(run, step), each);
         out.event(new ShardEvent.EachMoved(run, step, state));
@@ -99,19 +108,19 @@ final class EachSteps {
     }
 
     /** Cancels a step: no more pages are handed out, and the pages under way are cancelled too. */
-    void cancel(String run, int step, @Nullable String by, Instant now, Out out) {
+    void cancel(String run, int step, @Nullable String by, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each == null) {
             return;
         }
         close(run, step, out);
         for (int page : each.state.inFlight()) {
-            var shard = Ids.shard(EachPage.id(run, step, page), settings.shards());
+            var shard = Ids.shard(EachPage.id(run, step, page), context.shards());
             outbox.post(shard, new Envelope.PageCancelled(run, step, page, by), now, out);
         }
     }
 
-    private void advance(@Nullable OpenStep each, Instant now, Out out) {
+    private void advance(@Nullable OpenStep each, Moment now, Out out) {
         if (each == null) {
             return;
         }
@@ -120,13 +129,13 @@ final class EachSteps {
             end(each, new Done(summary(state)), now, out);
         } else if (!each.reading && hasRoom(state)) {
             each.reading = true;
-            out.effect(new Effect.ReadPage(each.run, each.step, state, settings.pageSize()));
+            out.effect(new Effect.ReadPage(each.run, each.step, state, pageSize));
         }
     }
 
     private boolean hasRoom(EachState state) {
         return state.branches() == null
-                ? !state.exhausted() && state.inFlight().size() < settings.pagesInFlight()
+                ? !state.exhausted() && state.inFlight().size() < pagesInFlight
                 : state.hasRoomForBranch();
     }
 
@@ -135,14 +144,14 @@ final class EachSteps {
         return state.failures().isEmpty() ? result : result.set("failures", Json.of(state.failures()));
     }
 
-    private void end(OpenStep each, Outcome outcome, Instant now, Out out) {
-        out.event(new ShardEvent.Answered(each.run, each.step, outcome, now));
+    private void end(OpenStep each, Outcome outcome, Moment now, Out out) {
+        out.event(new ShardEvent.Answered(each.run, each.step, outcome, now.date()));
         close(each.run, each.step, out);
-        runs.suspended().answered(each.run);
+        reads.answered(each.run);
     }
 
     /** Ends a step whose query the store has refused. The rows that were handed out continue. */
-    void refused(String run, int step, Refused refusal, Instant now, Out out) {
+    void refused(String run, int step, Refused refusal, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each != null) {
             end(each, each.state.nextPage() == 0 ? refusal : unfinished(each.state, refusal), now, out);
@@ -158,32 +167,39 @@ final class EachSteps {
     }
 
     /** Hands out the ids that were read as the next page. */
-    void read(ActiveRun parent, int step, List<String> ids, Instant now, Out out) {
+    void read(ActiveRun parent, int step, List<String> ids, Moment now, Out out) {
         var each = open.get(key(parent.run().id(), step));
         if (each == null) {
             return;
         }
         each.reading = false;
         var named = EachPage.naming(parent, step, each.state.nextPage(), ids);
-        var template = new Template(
-                named, runs.passes().keysOf(parent), parent.message().depth() + 1);
+        var template = new Template(named, keysOf(parent), parent.message().depth() + 1);
         var page = isSmall(parent) ? named.carrying(parent, null) : named;
         if (each.state.branches() != null) {
             each.template = template;
             startBranches(each, template, page, now, out);
             return;
         }
-        each.state = each.state.afterRead(ids, settings.pageSize());
+        each.state = each.state.afterRead(ids, pageSize);
         if (!each.state.allPagesDone()) {
             save(each, out);
         }
         if (!ids.isEmpty()) {
-            post(template.message(page, now), now, out);
+            post(template.message(page, now.date()), now, out);
         }
         advance(open.get(key(each.run, each.step)), now, out);
     }
 
-    private void startBranches(OpenStep each, Template template, EachPage page, Instant now, Out out) {
+    /** Returns the keys that the rows of a run's {@code each} inherit; null if they need none. */
+    private @Nullable RunKeys keysOf(ActiveRun parent) {
+        var rule = context.model().rule(parent.run().rule());
+        return rule == null || rule.flow().limits().isEmpty()
+                ? null
+                : RunKeys.orDefault(context.model(), rule, parent.message(), context.guard());
+    }
+
+    private void startBranches(OpenStep each, Template template, EachPage page, Moment now, Out out) {
         while (each.state.hasRoomForBranch()) {
             startBranch(each, template, page, now, out);
             if (out.isFull()) {
@@ -194,8 +210,8 @@ final class EachSteps {
         save(each, out);
     }
 
-    private void startBranch(OpenStep each, Template template, EachPage page, Instant now, Out out) {
-        var message = template.message(page.ofBranch(each.state.nextPage()), now);
+    private void startBranch(OpenStep each, Template template, EachPage page, Moment now, Out out) {
+        var message = template.message(page.ofBranch(each.state.nextPage()), now.date());
         each.state = each.state.afterBranch();
         post(message, now, out);
     }
@@ -204,8 +220,8 @@ final class EachSteps {
         out.event(new ShardEvent.EachMoved(each.run, each.step, each.state));
     }
 
-    private void post(Message page, Instant now, Out out) {
-        outbox.post(Ids.shard(page.id(), settings.shards()), new Envelope.Sent(page), now, out);
+    private void post(Message page, Moment now, Out out) {
+        outbox.post(Ids.shard(page.id(), context.shards()), new Envelope.Sent(page), now, out);
     }
 
     // Carrying a few bytes costs less than reading the parent for each page.
@@ -218,7 +234,7 @@ final class EachSteps {
                         <= Limits.EACH_PARENT;
     }
 
-    void done(Envelope.PageDone done, Instant now, Out out) {
+    void done(Envelope.PageDone done, Moment now, Out out) {
         var each = open.get(key(done.run(), done.step()));
         if (each == null || !each.state.inFlight().contains(done.page())) {
             return;
@@ -237,9 +253,9 @@ final class EachSteps {
      * Records the outcome of a branch, and starts the next one or stops the others. A read of the parent stays valid: it
      * continues only after the step's end, and a stream of results must not starve a cancellation or a timeout.
      */
-    private boolean goesOnAfter(OpenStep each, int item, Envelope.BranchEnd end, Instant now, Out out) {
+    private boolean goesOnAfter(OpenStep each, int item, Envelope.BranchEnd end, Moment now, Out out) {
         int index = each.step + (int) (each.state.completed() + each.state.failed());
-        var ended = Branches.ended(index, item, end.run(), end.outcome(), end.startedAt(), now);
+        var ended = Branches.ended(index, item, end.run(), end.outcome(), end.startedAt(), now.date());
         out.event(new ShardEvent.Stepped(each.run, List.of(ended)));
         var plan = Objects.requireNonNull(each.state.branches());
         var isFirst = plan.first() && end.outcome() instanceof Done;
@@ -254,7 +270,7 @@ final class EachSteps {
     }
 
     /** Ends a step before all its branches have, and cancels those under way. */
-    void stop(String run, int step, Stop why, Instant now, Out out) {
+    void stop(String run, int step, Stop why, Moment now, Out out) {
         var each = Objects.requireNonNull(open.get(key(run, step)));
         cancel(run, step, Branches.stopper(run), now, out);
         end(each, new Done(Branches.stopped(summary(each.state), why)), now, out);

@@ -74,6 +74,9 @@ public sealed interface Effect {
     /** Set the timer of a rule's schedule. */
     record TickTimer(String rule, Instant at) implements Effect {}
 
+    /** Set the timer of the shard's gates, in place of an earlier one. */
+    record GateTimer(Instant at) implements Effect {}
+
     /**
      * Check whether a tick has already run: the clock has reached it a second time. {@code number} distinguishes two
      * such lookups.

@@ -7,59 +7,48 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.DoubleSupplier;
-import java.util.function.Supplier;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
-import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
-import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts messages and starts the runs of the rules that listen. */
 final class Inbox {
+    /** The type of a tick's message. */
+    private static final String TICK = "kontor.tick";
 
-    private final Settings settings;
-    private final Supplier<Model> model;
-    private final Runs runs;
+    private final ShardContext context;
     private final RunWaiters waiters;
-    private final DoubleSupplier chance;
-    private final LogicalClock clock;
+    private final OpenPages pages;
+    private final Runs runs;
+    private final int maxRuns;
+
     // The hashes of messages by their identities.
     private final RecentValues recent = new RecentValues();
     private final Set<String> recovered = new HashSet<>();
 
-    Inbox(
-            Settings settings,
-            Supplier<Model> model,
-            Runs runs,
-            RunWaiters waiters,
-            DoubleSupplier chance,
-            LogicalClock clock) {
-        this.clock = clock;
-        this.settings = settings;
-        this.model = model;
-        this.runs = runs;
+    Inbox(ShardContext context, RunWaiters waiters, OpenPages pages, Runs runs, int maxRuns) {
+        this.context = context;
         this.waiters = waiters;
-        this.chance = chance;
+        this.pages = pages;
+        this.runs = runs;
+        this.maxRuns = maxRuns;
     }
 
     /** Accepts messages from outside. */
     void submit(ShardCommand.Submit submit, Instant now, Out out) {
-
         var results = waiters.collect(submit.waiter(), submit.untilDone());
-        var full = runs.size() >= settings.maxRuns();
+        var full = runs.size() >= maxRuns;
         for (var given : submit.messages()) {
             var seen = submit.once() ? null : recent.get(given.identity());
             if (seen != null) {
@@ -70,7 +59,7 @@ final class Inbox {
                 if (!submit.once()) {
                     recent.add(given.identity(), given.hash());
                 }
-                var accepted = accept(given, submit.stamp(), now, out);
+                var accepted = accept(given, submit.stamp(), Moment.of(now), out);
                 results.taken(accepted.message(), accepted.runs());
                 out.boundary();
             }
@@ -86,16 +75,16 @@ final class Inbox {
      * Accepts a message with the runs that it starts. These runs can wait for all messages from the sender's stamp on,
      * including one that was sent with or after this message but reached another shard sooner.
      */
-    ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Instant now, Out out) {
+    ShardEvent.Accepted accept(Message given, @Nullable Instant sent, Moment now, Out out) {
         if (sent != null) {
-            clock.observe(sent);
+            context.clock().observe(sent);
         }
-        var stamp = clock.stamp(now);
-        var started = started(given.acceptedAt(stamp), now);
+        var stamp = context.clock().stamp(now.date());
+        var started = started(given.acceptedAt(stamp), now.date());
         var message = given.acceptedAt(sent == null || started.runs().isEmpty() ? stamp : sent);
         var accepted = new ShardEvent.Accepted(message, started.runs());
         out.event(accepted);
-        begin(message, started, now, out);
+        begin(message, started, now.clock(), out);
         return accepted;
     }
 
@@ -121,7 +110,7 @@ final class Inbox {
         if (!message.type().equals(EachPage.TYPE)) {
             out.effect(new Effect.Announce(message));
         } else {
-            runs.openPage(message, started.runs().size(), 0, 0);
+            pages.open(message, started.runs().size(), 0, 0);
         }
         for (var run : started.runs()) {
             var error = started.errors().get(run.id());
@@ -143,9 +132,10 @@ final class Inbox {
                     page.ids().stream().map(row -> row(message, page, row, now)).toList(), Map.of());
         }
         var started = new Started(new ArrayList<>(), new HashMap<>());
-        for (var rule : model.get().rulesFor(message.type())) {
-            var listener =
-                    causedItself(rule, message) ? Listener.NO : Listener.of(model.get(), rule, message, runs.guard());
+        for (var rule : context.model().rulesFor(message.type())) {
+            var listener = causedItself(rule, message)
+                    ? Listener.NO
+                    : Listener.of(context.model(), rule, message, context.guard());
             if (listener.starts()) {
                 var run = run(message, rule.name(), null, now);
                 started.runs().add(run);
@@ -161,7 +151,7 @@ final class Inbox {
     private boolean causedItself(RuleModel rule, Message message) {
         return rule.listens() instanceof RuleModel.Listens.ToAny
                 && message.cause() != null
-                && model.get()
+                && context.model()
                         .lineage()
                         .part(rule.name())
                         .names()
@@ -173,55 +163,60 @@ final class Inbox {
         var run = run(message, page.rule(), row, now);
         var code = page.code();
         var own = code == null ? run : run.following(code.release(), code.fingerprint());
-        return model.get().ruleOf(own) == null ? own : own.starting(1, own.fingerprint());
+        return context.model().ruleOf(own) == null ? own : own.starting(1, own.fingerprint());
     }
 
     private RunRecord run(Message message, String rule, @Nullable String row, Instant now) {
         var id = Ids.run(message.source(), message.id(), rule, row == null ? "" : row, message.accepted());
-        var known = model.get().rule(rule);
-        var release = RunRelease.of(model.get().release());
+        var known = context.model().rule(rule);
+        var release = RunRelease.of(context.model().release());
         return known == null
-                ? RunRecord.accepted(id, settings.shard(), rule, message, row, "", now, release)
+                ? RunRecord.accepted(id, context.shard(), rule, message, row, "", now, release)
                         .in(RunState.BLOCKED)
                 : RunRecord.accepted(
-                        id, settings.shard(), known.name(), message, row, known.fingerprint(), now, release);
+                        id, context.shard(), known.name(), message, row, known.fingerprint(), now, release);
     }
 
     // --- ticks
 
     /** Accepts the tick of a rule and starts its run. */
-    RunRecord tick(String rule, Instant tick, Instant now, Out out) {
-        return tick(tickOf(rule, tick, null, now), now, out);
+    RunRecord tick(String rule, Instant tick, Moment now, Out out) {
+        return tick(tickOf(rule, tick, null, now.date()), now, out);
     }
 
-    private RunRecord tick(Message tick, Instant now, Out out) {
-        var run = run(tick, tick.subject(), null, now);
+    private RunRecord tick(Message tick, Moment now, Out out) {
+        var run = run(tick, tick.subject(), null, now.date());
         out.event(new ShardEvent.Accepted(tick, List.of(run)));
         out.effect(new Effect.Announce(tick));
-        runs.begin(run, tick, now, out);
+        runs.begin(run, tick, now.clock(), out);
         return run;
     }
 
     private Message tickOf(String rule, Instant tick, @Nullable String by, Instant now) {
-        var id = Ticks.id(rule, tick);
+        var id = tickId(rule, tick);
         // Other nodes have the same ticks at the same time: the random number keeps their traces distinct.
-        var trace = TraceContext.root("tick", id, now.toString(), Double.toString(chance.getAsDouble()));
+        var trace = TraceContext.root("tick", id, now.toString(), Double.toString(context.chance()));
         var cause = Cause.ofCaller(by).within(trace.traceparent());
         var data = Json.of(Map.of("rule", rule, "tick", tick.toString()));
-        return Message.of(id, Message.SCHEDULES, Ticks.TYPE, rule, tick, data, Ids.hash(id))
+        return Message.of(id, Message.SCHEDULES, TICK, rule, tick, data, Ids.hash(id))
                 .causedBy(cause)
-                .acceptedAt(clock.stamp(now));
+                .acceptedAt(context.clock().stamp(now));
+    }
+
+    /** The id of a tick's message. It names the time of the schedule, not that of the clock: so a tick runs once. */
+    static String tickId(String rule, Instant tick) {
+        return "every/" + rule + "/" + tick;
     }
 
     /** Runs a schedule's rule now; its tick is this instant. */
     void tickNow(String rule, @Nullable String by, Object waiter, Instant now, Out out) {
-        var known = model.get().rule(rule);
+        var known = context.model().rule(rule);
         if (known == null || !(known.listens() instanceof RuleModel.Listens.Ticks)) {
             out.effect(Effect.Operated.refusal(waiter, noSchedule(rule)));
             return;
         }
         var message = tickOf(rule, now, by, now);
-        var run = tick(message, now, out);
+        var run = tick(message, Moment.of(now), out);
         out.event(new ShardEvent.Ticked(rule, now, run.id()));
         var view = RunWaiters.view(run);
         out.effect(new Effect.Submitted(waiter, List.of(new Result.Taken(message, false, List.of(view), null))));

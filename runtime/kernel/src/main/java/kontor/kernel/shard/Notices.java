@@ -13,8 +13,8 @@ final class Notices {
     private final AdmittedRuns reads;
     private long numbers;
 
-    Notices(SuspendedRuns suspended) {
-        this.reads = new AdmittedRuns(suspended);
+    Notices(PendingReads pending) {
+        this.reads = new AdmittedRuns(pending);
     }
 
     void add(InBatch signal, Out out) {

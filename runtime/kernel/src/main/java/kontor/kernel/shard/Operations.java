@@ -7,8 +7,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
-import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.Doubts;
@@ -17,7 +15,6 @@ import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
-import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
@@ -29,33 +26,45 @@ import org.jspecify.annotations.Nullable;
  * record before it is answered.
  */
 final class Operations {
-    private final Supplier<Model> model;
+    private final ShardContext context;
+    private final PendingReads reads;
+    private final Batches batches;
     private final Runs runs;
+    private final RunCompletion completion;
     private final SuspendedRuns suspended;
     private final Map<String, Deque<PendingOperation>> pending = new HashMap<>();
 
     /** An operation that waits for its run to be read. */
     private record PendingOperation(OperationRecord operation, Object waiter) {}
 
-    Operations(Supplier<Model> model, Runs runs, SuspendedRuns suspended) {
-        this.model = model;
+    Operations(
+            ShardContext context,
+            PendingReads reads,
+            Batches batches,
+            Runs runs,
+            RunCompletion completion,
+            SuspendedRuns suspended) {
+        this.context = context;
+        this.reads = reads;
+        this.batches = batches;
         this.runs = runs;
+        this.completion = completion;
         this.suspended = suspended;
     }
 
     /** Applies an operation: at once if the run is in memory, otherwise when it has been read. */
-    void operate(String run, OperationRecord operation, Object waiter, Out out) {
+    void operate(String run, OperationRecord operation, Object waiter, Instant now, Out out) {
         pending.computeIfAbsent(run, _ -> new ArrayDeque<>()).add(new PendingOperation(operation, waiter));
-        if (!applyIfLoaded(run, out)) {
-            suspended.load(run, out);
+        if (!applyIfLoaded(run, now, out)) {
+            reads.request(run, out);
         }
     }
 
     /** Applies the next operation if the run is in memory, and returns whether it is. Every read of a busy run would be stale. */
-    boolean applyIfLoaded(String run, Out out) {
+    boolean applyIfLoaded(String run, Instant now, Out out) {
         var loaded = runs.find(run);
         if (loaded != null) {
-            loaded(new ActiveRun(loaded.run, loaded.message, loaded.steps), out);
+            loaded(new ActiveRun(loaded.run, loaded.message, loaded.steps), now, out);
         }
         return loaded != null;
     }
@@ -69,7 +78,7 @@ final class Operations {
     }
 
     /** Applies the next operation that waited for this read. Returns whether that changed anything. */
-    boolean loaded(ActiveRun active, Out out) {
+    boolean loaded(ActiveRun active, Instant now, Out out) {
         var run = active.run().id();
         var waiting = pending.get(run);
         if (waiting == null) {
@@ -80,30 +89,35 @@ final class Operations {
         if (waiting.isEmpty()) {
             pending.remove(run);
         } else {
-            suspended.load(run, out);
+            reads.request(run, out);
         }
-        apply(active, first.operation(), first.waiter(), out);
+        apply(active, first.operation(), first.waiter(), now, out);
         return out.events().size() > before;
     }
 
     /** Reads a run again for the operations that wait for it, because something else has changed it. */
-    void readAgain(String run, Out out) {
-        if (pending.containsKey(run) && !applyIfLoaded(run, out)) {
-            suspended.load(run, out);
+    void readAgain(String run, Instant now, Out out) {
+        if (pending.containsKey(run) && !applyIfLoaded(run, now, out)) {
+            reads.request(run, out);
         }
     }
 
     /** Applies an operation that was given to a member of this run's batch. Returns whether the run's state allows it. */
-    boolean relayed(ActiveRun read, OperationRecord operation, Out out) {
+    boolean relayed(ActiveRun read, OperationRecord operation, Instant now, Out out) {
         var run = read.run();
         var applies = !runs.isLoaded(run.id()) && RunLifecycle.allows(run, List.of(), operation.operation());
         if (applies) {
-            carryOut(new ActiveRun(run.operated(operation), read.message(), read.steps()), null, operation, out);
+            carryOut(
+                    new ActiveRun(run.operated(operation), read.message(), read.steps()),
+                    null,
+                    operation,
+                    new Moment(now, operation.at()),
+                    out);
         }
         return applies;
     }
 
-    private void apply(ActiveRun read, OperationRecord operation, Object waiter, Out out) {
+    private void apply(ActiveRun read, OperationRecord operation, Object waiter, Instant now, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
         if (!RunLifecycle.allows(run, read.steps(), operation.operation())) {
@@ -112,21 +126,22 @@ final class Operations {
         }
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
         if (Batches.follows(active) && operation.operation() != Operation.CANCEL) {
-            out.effect(Effect.Operated.done(waiter, runs.batches().relay(active, operation, out)));
+            out.effect(Effect.Operated.done(waiter, batches.relay(active, operation, now, out)));
             return;
         }
-        carryOut(active, loaded, operation, out);
+        carryOut(active, loaded, operation, new Moment(now, operation.at()), out);
         var leavesBatch = operation.operation() == Operation.CANCEL && run.state() == RunState.REFUSED;
         var state = leavesBatch ? RunState.CANCELLED : stateAfter(run, operation.operation(), loaded);
         out.effect(Effect.Operated.done(waiter, state));
     }
 
-    private void carryOut(ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Out out) {
+    private void carryOut(
+            ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Moment now, Out out) {
         switch (operation.operation()) {
-            case RETRY -> retry(active, operation.at(), out);
-            case WAKE -> suspended.endPause(active, operation.at(), out);
-            case NEWEST -> moveToNewest(active, operation.at(), out);
-            case CANCEL -> cancel(active, loaded, operation, out);
+            case RETRY -> retry(active, now, out);
+            case WAKE -> suspended.endPause(active, now, out);
+            case NEWEST -> moveToNewest(active, now, out);
+            case CANCEL -> cancel(active, loaded, operation, now, out);
         }
     }
 
@@ -144,7 +159,7 @@ final class Operations {
             return after.run.state();
         }
         // A run that was not loaded has no rule to continue with, or is queued at a gate.
-        return model.get().ruleOf(run) == null ? RunState.BLOCKED : RunState.WAITING;
+        return context.model().ruleOf(run) == null ? RunState.BLOCKED : RunState.WAITING;
     }
 
     private static KontorException refusal(RunState state, Operation operation) {
@@ -161,38 +176,38 @@ final class Operations {
 
     // A run that has ended repeats its last reads, may pay where the outcome is unknown, and its attempts are counted
     // from 1 again.
-    private void retry(ActiveRun active, Instant now, Out out) {
+    private void retry(ActiveRun active, Moment now, Out out) {
         var run = active.run();
         if (!run.state().ended()) {
-            suspended.retry(active, run.attempts() + 1, out);
+            suspended.retry(active, run.attempts() + 1, now.clock(), out);
             return;
         }
-        runs.batches().tell(run.in(RunState.WAITING), active.steps(), now, out);
+        batches.tell(run.in(RunState.WAITING), active.steps(), now.clock(), out);
         var changed = new ArrayList<>(Doubts.waive(active.steps()));
-        changed.addAll(Rereading.forget(active.steps(), now));
+        changed.addAll(Rereading.forget(active.steps(), now.date()));
         changed.addAll(BatchSteps.allowRepeats(run, active.steps()));
         if (!changed.isEmpty()) {
             out.event(new ShardEvent.Stepped(run.id(), changed));
         }
-        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), changed)), 1, out);
+        suspended.retry(new ActiveRun(run, active.message(), replaced(active.steps(), changed)), 1, now.clock(), out);
     }
 
-    private void moveToNewest(ActiveRun active, Instant now, Out out) {
+    private void moveToNewest(ActiveRun active, Moment now, Out out) {
         var run = active.run();
-        var rule = model.get().rule(run.rule());
+        var rule = context.model().rule(run.rule());
         if (rule != null) {
             var page = EachPage.in(active.message());
             int last =
                     active.steps().stream().mapToInt(StepRecord::index).max().orElse(page == null ? -1 : page.step());
             run = run.following(
-                    run.release().movedTo(model.get().release(), now).forcing(last + 1), rule.fingerprint());
+                    run.release().movedTo(context.model().release(), now.date()).forcing(last + 1), rule.fingerprint());
         }
         if (RunLifecycle.next(run.state(), Input.NEWEST) != RunState.RUNNING) {
-            suspended.changed(run.id());
+            reads.changed(run.id());
             out.event(new ShardEvent.Moved(run));
             // The read that brought the run may have been that of its timer.
-            SuspendedRuns.timer(run, out);
-            runs.passes().reloadIfDue(run.id(), out);
+            Runs.timer(run, out);
+            suspended.reloadIfDue(run.id(), out);
         } else {
             retry(new ActiveRun(run, active.message(), active.steps()), now, out);
         }
@@ -209,27 +224,13 @@ final class Operations {
 
     // --- cancel
 
-    private void cancel(ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Out out) {
+    private void cancel(ActiveRun active, @Nullable LoadedRun loaded, OperationRecord operation, Moment now, Out out) {
         if (loaded != null) {
-            runs.cancel(loaded, operation, out);
+            completion.cancel(loaded, operation, now, out);
         } else if (active.run().state().ended()) {
-            runs.dismiss(active, operation.at(), out);
+            completion.dismiss(active, now, out);
         } else {
-            end(active, operation.at(), out);
+            suspended.cancel(active, now, out);
         }
-    }
-
-    /** Cancels a run that is not in memory, together with its waits and pages. */
-    void end(ActiveRun active, Instant now, Out out) {
-        var run = active.run();
-        for (var step : active.steps()) {
-            if (step.outcome() == null && run.state() == RunState.WAITING) {
-                Runs.endWaits(run.id(), WaitKey.of(step), out);
-                runs.eachSteps().cancel(run.id(), step.index(), run.cancelledBy(), now, out);
-            }
-        }
-        var start = run.wasInterrupted() ? LoadedRun.Start.INTERRUPTED : LoadedRun.Start.RETRY;
-        var ending = new LoadedRun(run, active.message(), active.steps(), start);
-        runs.endCancelled(ending, now, out);
     }
 }

@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import kontor.kernel.flow.GateSignal;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Ids;
-import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost;
-import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
@@ -29,7 +27,8 @@ final class Outbox {
     /** The maximum number of envelopes under way to one shard. */
     static final int WINDOW = 256;
 
-    private final Settings settings;
+    private final ShardContext context;
+    private final Receiver receiver;
     private final Map<Integer, Deque<Outgoing>> waiting = new TreeMap<>();
     private final Map<Integer, Long> posted = new HashMap<>();
     private final Map<Integer, Long> sent = new HashMap<>();
@@ -39,23 +38,20 @@ final class Outbox {
     // A delayed message's timer may have been set twice: from the record that delayed it, and from the store.
     private final RecentValues undelayed = new RecentValues();
     private final Set<String> backlogged = new HashSet<>();
-    private final LogicalClock clock;
-    private Consumer<Arrival> receiver = _ -> {};
     private int size;
 
-    /** An envelope that has arrived at its shard. */
-    record Arrival(Envelope envelope, Instant now, Out out) {}
+    /** Takes an envelope that has arrived at its shard. */
+    @FunctionalInterface
+    interface Receiver {
+        void receive(Envelope envelope, Moment now, Out out);
+    }
 
-    Outbox(Settings settings, ShardSnapshot snapshot, LogicalClock clock) {
-        this.clock = clock;
-        this.settings = settings;
+    Outbox(ShardContext context, Receiver receiver, ShardSnapshot snapshot) {
+        this.context = context;
+        this.receiver = receiver;
         posted.putAll(snapshot.posted());
         watermarks.putAll(snapshot.taken());
         snapshot.outbox().forEach(this::add);
-    }
-
-    void connect(Consumer<Arrival> receiver) {
-        this.receiver = receiver;
     }
 
     private void add(Outgoing outgoing) {
@@ -66,10 +62,6 @@ final class Outbox {
 
     int size() {
         return size;
-    }
-
-    int shard() {
-        return settings.shard();
     }
 
     // --- sending
@@ -87,9 +79,9 @@ final class Outbox {
 
     private void route(Message message, boolean local, Instant now, Out out) {
         post(
-                local ? settings.shard() : Ids.shard(message.subject(), settings.shards()),
-                new Envelope.Sent(message, clock.stamp(now)),
-                now,
+                local ? context.shard() : Ids.shard(message.subject(), context.shards()),
+                new Envelope.Sent(message, context.clock().stamp(now)),
+                Moment.of(now),
                 out);
     }
 
@@ -109,10 +101,15 @@ final class Outbox {
         route(message, message.subject().equals(message.id()), now, out);
     }
 
+    /** Posts a signal of flow control. */
+    void signal(int to, GateSignal signal, Instant now, Out out) {
+        post(to, new Envelope.Flow(signal), Moment.of(now), out);
+    }
+
     /** Posts an envelope. An envelope for this shard is received in the same record. */
-    void post(int to, Envelope envelope, Instant now, Out out) {
-        if (to == settings.shard()) {
-            receiver.accept(new Arrival(envelope, now, out));
+    void post(int to, Envelope envelope, Moment now, Out out) {
+        if (to == context.shard()) {
+            receiver.receive(envelope, now, out);
             return;
         }
         var outgoing = new Outgoing(to, posted.getOrDefault(to, 0L) + 1, envelope);
@@ -183,7 +180,7 @@ final class Outbox {
         for (var outgoing : envelopes) {
             if (outgoing.sequence() == watermark + 1) {
                 watermark = outgoing.sequence();
-                receiver.accept(new Arrival(outgoing.envelope(), now, out));
+                receiver.receive(outgoing.envelope(), Moment.of(now), out);
                 if (out.isFull()) {
                     advance(from, watermark, out);
                     out.boundary();

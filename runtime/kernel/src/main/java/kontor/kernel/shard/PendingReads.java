@@ -1,21 +1,28 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import kontor.kernel.port.Store.Due;
 
 /**
  * The runs that are being read from the store, with at most one read per run. If a run changes while it is being read,
  * its revision rises and it is read again: continuing from a stale read would repeat steps.
  */
 final class PendingReads {
+    private final Backlog backlog;
     private final Map<String, Read> reads = new HashMap<>();
     private final Set<String> failed = new LinkedHashSet<>();
 
     private static final class Read {
         long revision;
         long requested;
+    }
+
+    PendingReads(Backlog backlog) {
+        this.backlog = backlog;
     }
 
     /** Reads a run, unless it is being read. */
@@ -25,11 +32,18 @@ final class PendingReads {
         }
     }
 
+    /** Notes that a run has changed, which makes a read under way stale. */
     void changed(String run) {
         var read = reads.get(run);
         if (read != null) {
             read.revision++;
         }
+    }
+
+    /** Notes that the outcome that a run waits for is recorded. The run continues when the shard has room. */
+    void answered(String run) {
+        changed(run);
+        backlog.add(new Due(Instant.MIN, run, null));
     }
 
     /** Returns whether a finished read shows the run's current state. A stale read is repeated. */

@@ -6,10 +6,8 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
-import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.Effect.Result;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * its request.
  */
 final class RunWaiters {
-    private final Supplier<Model> model;
+    private final ShardContext context;
     private final Map<Object, Submission> byWaiter = new IdentityHashMap<>();
     private final Map<String, OpenMessage> byRun = new HashMap<>();
 
@@ -55,8 +53,8 @@ final class RunWaiters {
         }
     }
 
-    RunWaiters(Supplier<Model> model) {
-        this.model = model;
+    RunWaiters(ShardContext context) {
+        this.context = context;
     }
 
     /** Collects the results of one submission. */
@@ -119,7 +117,7 @@ final class RunWaiters {
             return;
         }
         byRun.remove(run.id());
-        var rule = model.get().ruleOf(run);
+        var rule = context.model().ruleOf(run);
         if (rule != null && rule.answers()) {
             open.answer = outcome;
         }

@@ -114,6 +114,9 @@ public sealed interface ShardCommand {
     /** The timer of a rule's schedule has fired. */
     record TickDue(String rule) implements ShardCommand {}
 
+    /** The time of an {@link Effect.GateTimer} has come. */
+    record GatesDue() implements ShardCommand {}
+
     /** The answer to {@link Effect.FindTick}. */
     record TickFound(Effect.FindTick asked, boolean found) implements ShardCommand {}
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.flow.GateSignal;
+import kontor.kernel.flow.Gates;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
@@ -24,17 +26,31 @@ import org.jspecify.annotations.Nullable;
  * A shard as a state machine: deterministic, single-threaded, without clock or I/O. Its state changes at once, and the
  * {@link ShardDriver} makes its decisions durable. If that fails, the machine is discarded, and another one is built
  * from the store.
+ *
+ * <p>The constructor builds the parts in the order in which to read them: each calls only earlier ones. A part reaches a
+ * later one as it would on another shard, by an envelope through the {@link Outbox}.
  */
 public final class ShardMachine {
-    private final Inbox inbox;
-    private final Outbox outbox;
-    private final Runs runs;
-    private final EachSteps each;
-    private final Ticks ticks;
-    private final RunWaiters waiters;
+    private final ShardContext context;
     private final Backlog backlog;
-    private final LogicalClock clock;
-    private Model model;
+    private final PendingReads reads;
+    private final RunWaiters waiters;
+    private final OpenPages pages;
+    private final Outbox outbox;
+    private final Gates gates;
+    private final PassTable table;
+    private final Debounces debounces;
+    private final Notices notices;
+    private final Passes passes;
+    private final EachSteps each;
+    private final Runs runs;
+    private final Inbox inbox;
+    private final Ticks ticks;
+    private final RunCompletion completion;
+    private final Attempts attempts;
+    private final SuspendedRuns suspended;
+    private final Operations operations;
+    private final BatchMembers members;
 
     /**
      * Creates a machine from its snapshot.
@@ -62,18 +78,31 @@ public final class ShardMachine {
             DoubleSupplier jitter,
             LogicalClock clock,
             Guard guard) {
-        this.clock = clock;
-        this.model = model;
+        context = new ShardContext(settings.shard(), settings.shards(), model, jitter, clock, guard);
         backlog = new Backlog(settings.wakeWindow());
-        waiters = new RunWaiters(this::model);
-        outbox = new Outbox(settings, snapshot, clock);
-        ticks = new Ticks(settings, model, snapshot);
-        runs = new Runs(settings, this::model, outbox, waiters, ticks, backlog, jitter, guard);
-        inbox = new Inbox(settings, this::model, runs, waiters, jitter, clock);
-        each = new EachSteps(settings, outbox, runs, snapshot);
-        runs.connect(each);
-        ticks.connect(inbox);
-        outbox.connect(arrival -> receive(arrival.envelope(), arrival.now(), arrival.out()));
+        reads = new PendingReads(backlog);
+        waiters = new RunWaiters(context);
+        pages = new OpenPages();
+        outbox = new Outbox(context, this::receive, snapshot);
+
+        var admitted = new AdmittedRuns(reads);
+        var askers = new Askers();
+        gates = new Gates();
+        table = new PassTable(context, outbox, gates, admitted, askers);
+        debounces = new Debounces(context, outbox, table);
+        notices = new Notices(reads);
+        passes = new Passes(context, outbox, reads, gates, admitted, askers, table, debounces, notices);
+        var batches = new Batches(outbox, reads, waiters, table);
+
+        each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
+        runs = new Runs(context, backlog, reads, waiters, table, passes, batches);
+        inbox = new Inbox(context, waiters, pages, runs, settings.maxRuns());
+        ticks = new Ticks(context, inbox, snapshot);
+        completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks);
+        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion);
+        suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion);
+        operations = new Operations(context, reads, batches, runs, completion, suspended);
+        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations);
     }
 
     /**
@@ -89,7 +118,6 @@ public final class ShardMachine {
     public record Settings(int shard, int shards, int maxRuns, int pageSize, int pagesInFlight, int wakeWindow) {
         /** The number of woken runs that execute in all shards together: enough to fill the store's batches. */
         private static final int WOKEN = 512;
-
         /** Creates settings with the shard's share of the woken runs. */
         public Settings(int shard, int shards, int maxRuns, int pageSize, int pagesInFlight) {
             this(shard, shards, maxRuns, pageSize, pagesInFlight, Math.max(2, WOKEN / shards));
@@ -98,21 +126,20 @@ public final class ShardMachine {
 
     /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
-        runs.passes().at(now);
-        runs.passes().recover(snapshot.flow(), out);
+        passes.recover(snapshot.flow(), now, out);
         // Pages first: one of their runs may end while it is recovered.
-        snapshot.pages().forEach(page -> runs.openPage(page.message(), page.open(), page.completed(), page.failed()));
-        snapshot.waiting().forEach(waiting -> clock.observe(waiting.since()));
+        snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
+        snapshot.waiting().forEach(waiting -> context.clock().observe(waiting.since()));
         for (var run : snapshot.active()) {
-            clock.observe(run.message().accepted());
-            runs.suspended().recover(run, now, out);
+            context.clock().observe(run.message().accepted());
+            suspended.recover(run, now, out);
             out.boundary();
         }
         snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
         snapshot.pending().forEach(message -> inbox.recover(message, now, out));
         snapshot.delayed().forEach(delayed -> outbox.recoverDelayed(delayed, out));
         outbox.resend(out);
-        each.recover(snapshot.each(), now, out);
+        each.recover(snapshot.each(), Moment.of(now), out);
         snapshot.waiting().forEach(waiting -> recover(waiting, out));
         ticks.recover(now, out);
         beginDue(now, out);
@@ -130,22 +157,20 @@ public final class ShardMachine {
 
     /** The release whose rules it starts. */
     public Model model() {
-        return model;
+        return context.model();
     }
 
     /** Switches to another release. */
     public void deploy(Model next, Instant now, Out out) {
-        model = next;
-        runs.passes().at(now);
-        runs.passes().review(out);
-        ticks.deploy(next, now, out);
-        runs.suspended().unblock();
+        context.deploy(next);
+        passes.review(now, out);
+        ticks.deploy(now, out);
+        runs.unblock();
         beginDue(now, out);
     }
 
     /** Handles a command, and adds the decisions to {@code out}. */
     public void handle(ShardCommand command, Instant now, Out out) {
-        runs.passes().at(now);
         switch (command) {
             case ShardCommand.Submit submit -> inbox.submit(submit, now, out);
             case ShardCommand.Watch(var run, var waiter) -> watch(run, waiter, out);
@@ -156,26 +181,27 @@ public final class ShardMachine {
             case ShardCommand.Append(var stored) -> out.entity(stored);
             case ShardCommand.Sync(var waiter) -> out.effect(new Effect.Synced(waiter));
             case ShardCommand.Caused(var messages) -> messages.forEach(message -> inbox.dispatch(message, now, out));
-            case ShardCommand.Record(var run, var token, var progress) -> runs.record(run, token, progress, now, out);
+            case ShardCommand.Record(var run, var token, var progress) ->
+                attempts.record(run, token, progress, now, out);
             case ShardCommand.Suspend(var run, var token, var progress, var reason) ->
-                runs.suspend(run, token, progress, reason, now, out);
+                attempts.suspend(run, token, progress, reason, now, out);
             case ShardCommand.Finish(var run, var token, var progress, var end) ->
-                runs.finish(run, token, progress, end, now, out);
+                attempts.finish(run, token, progress, end, now, out);
             case ShardCommand.Cancelled(var run, var token, var progress) ->
-                runs.cancelled(run, token, progress, now, out);
+                attempts.cancelled(run, token, progress, now, out);
             case ShardCommand.Woken(var due) -> woken(due);
             case ShardCommand.Loaded(var run) -> loaded(run, now, out);
-            case ShardCommand.NotLoaded(var run, var missing) ->
-                runs.suspended().notLoaded(run, missing, out);
-            case ShardCommand.PageRead(var parent, var step, var ids) -> each.read(parent, step, ids, now, out);
-            case ShardCommand.PageRefused(var run, var step, var refusal) -> each.refused(run, step, refusal, now, out);
-            case ShardCommand.Matched(var run, var step, var message) -> runs.matched(run, step, message, now, out);
+            case ShardCommand.NotLoaded(var run, var missing) -> notLoaded(run, missing, now, out);
+            case ShardCommand.PageRead(var parent, var step, var ids) ->
+                each.read(parent, step, ids, Moment.of(now), out);
+            case ShardCommand.PageRefused(var run, var step, var refusal) ->
+                each.refused(run, step, refusal, Moment.of(now), out);
+            case ShardCommand.Matched(var run, var step, var message) -> attempts.matched(run, step, message, now, out);
             case ShardCommand.Operate(var run, var operation, var by, var waiter) ->
                 handle(new ShardCommand.OperateRun(run.run().id(), operation, by, waiter), now, out);
             case ShardCommand.OperateRun(var run, var operation, var by, var waiter) ->
-                runs.suspended().operations().operate(run, new OperationRecord(operation, by, now), waiter, out);
-            case ShardCommand.TickDue(var rule)
-            when rule.equals(Passes.TIMER) -> runs.passes().timerFired();
+                operations.operate(run, new OperationRecord(operation, by, now), waiter, now, out);
+            case ShardCommand.GatesDue _ -> passes.timerFired();
             case ShardCommand.TickDue(var rule) -> ticks.due(rule, now, out);
             case ShardCommand.TickFound(var asked, var found) -> ticks.found(asked, found, now, out);
             case ShardCommand.TickNow(var rule, var by, var waiter) -> inbox.tickNow(rule, by, waiter, now, out);
@@ -188,7 +214,7 @@ public final class ShardMachine {
     private void nudge(Instant now, Out out) {
         inbox.nudge();
         outbox.nudge(out);
-        runs.suspended().reads().retry(out);
+        reads.retry(out);
         backlog.nudge();
         ticks.nudge(now, out);
     }
@@ -196,7 +222,7 @@ public final class ShardMachine {
     private void watch(String run, Object waiter, Out out) {
         waiters.watch(run, waiter);
         if (!runs.isLoaded(run)) {
-            runs.suspended().load(run, out);
+            reads.request(run, out);
         }
     }
 
@@ -208,37 +234,87 @@ public final class ShardMachine {
 
     private void beginDue(Instant now, Out out) {
         out.boundary();
-        runs.passes().proceed(out);
+        passes.proceed(now, out);
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
             if (due.message() != null) {
                 outbox.undelay(due.message(), now, out);
                 out.boundary();
             } else if (due.run() != null && !runs.isLoaded(due.run())) {
-                runs.suspended().load(due.run(), out);
+                reads.request(due.run(), out);
             }
         }
         // A delayed message may have queued its runs.
-        runs.passes().proceed(out);
+        passes.proceed(now, out);
     }
 
     private int load() {
         return runs.executing() + outbox.size();
     }
 
-    private void loaded(@Nullable ActiveRun run, Instant now, Out out) {
-        if (run != null) {
-            clock.observe(run.message().accepted());
-            runs.suspended().loaded(run, now, out);
+    /** Handles a run that has been read. */
+    private void loaded(@Nullable ActiveRun active, Instant now, Out out) {
+        if (active == null) {
+            return;
+        }
+        var run = active.run().id();
+        context.clock().observe(active.message().accepted());
+        if (!reads.isCurrent(run, out)) {
+            operations.applyIfLoaded(run, now, out);
+            return;
+        }
+        if (active.run().state().ended()) {
+            waiters.ended(run, out);
+        }
+        if (members.loaded(run, active, now, out)) {
+            operations.readAgain(run, now, out);
+        } else if (!operations.loaded(active, now, out)) {
+            suspended.wake(active, now, out);
+        }
+        if (!runs.isLoaded(run)) {
+            backlog.finished(run);
         }
     }
 
-    private void receive(Envelope envelope, Instant now, Out out) {
+    /** Handles a read that found no run, or that failed. */
+    private void notLoaded(String run, boolean missing, Instant now, Out out) {
+        if (!missing) {
+            reads.failed(run);
+            operations.refuse(
+                    run,
+                    new KontorException(
+                            Code.NODE_UNAVAILABLE,
+                            "the run '" + run + "' cannot be read from the store now; try again in a moment"),
+                    out);
+        } else if (reads.isCurrent(run, out)) {
+            operations.refuse(run, noRun(run), out);
+            members.loaded(run, null, now, out);
+            waiters.ended(run, out);
+            backlog.finished(run);
+        }
+    }
+
+    private void receive(Envelope envelope, Moment now, Out out) {
         switch (envelope) {
             case Envelope.Sent(var message, var stamp) -> inbox.accept(message, stamp, now, out);
-            case Envelope.Reply(var run, var step, var outcome) -> runs.replied(run, step, outcome, now, out);
-            case Envelope.Flow(var signal) -> runs.passes().receive(signal, out);
+            case Envelope.Reply(var run, var step, var outcome) ->
+                attempts.replied(run, step, outcome, now.date(), out);
+            case Envelope.Flow(var signal) -> signal(signal, now.clock(), out);
             case Envelope.PageDone done -> each.done(done, now, out);
-            case Envelope.PageCancelled page -> runs.cancelPage(page, now, out);
+            case Envelope.PageCancelled page -> completion.cancelPage(page, now, out);
+        }
+    }
+
+    private void signal(GateSignal signal, Instant now, Out out) {
+        switch (signal) {
+            case GateSignal.Enter(var request) -> gates.enter(request, now, table.host(now, out));
+            case GateSignal.Leave leave -> gates.leave(leave, now, table.host(now, out));
+            case GateSignal.Admit admit -> passes.admit(admit, now, out);
+            case GateSignal.Absorb absorb -> passes.absorb(absorb, out);
+            case GateSignal.Requeue(var run) -> passes.requeue(run, now, out);
+            case GateSignal.Supersede supersede -> debounces.supersede(supersede, now, out);
+            case GateSignal.Settle settle -> debounces.settle(settle, now, out);
+            case GateSignal.InBatch forRun -> notices.add(forRun, out);
+            case GateSignal.Yield(var run, var step) -> attempts.giveWay(run, step, now, out);
         }
     }
 
@@ -284,25 +360,22 @@ public final class ShardMachine {
 
     /** How many of the shard's runs flow control holds back, by rule. */
     public Map<String, Long> queued() {
-        return runs.passes().queued();
+        return table.queued();
     }
 
     /** Returns the {@linkplain #queued() queued runs} together with the queues at the gates that the shard owns. */
     public FlowFigures flowFigures() {
-        return runs.passes().figures();
+        return table.figures();
     }
 
     /** The gate at which one of the shard's runs waits. */
     public FlowFigures.Place placeOf(String run) {
-        return runs.passes().place(run);
+        return table.place(run);
     }
 
     /** Whether some work continues only with a {@link ShardCommand.Nudge}. */
     public boolean needsNudge() {
-        return outbox.size() > 0
-                || backlog.size() > 0
-                || runs.suspended().reads().anyFailed()
-                || runs.passes().needsNudge();
+        return outbox.size() > 0 || backlog.size() > 0 || reads.anyFailed() || passes.needsNudge();
     }
 
     /** Returns the error for a run that does not exist. */

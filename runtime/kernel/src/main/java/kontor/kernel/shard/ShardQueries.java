@@ -72,7 +72,7 @@ public final class ShardQueries {
 
     /** Looks for the message of a tick. */
     public CompletionStage<ShardCommand> tick(Effect.FindTick find) {
-        return store.message(Message.SCHEDULES, Ticks.id(find.rule(), find.tick()))
+        return store.message(Message.SCHEDULES, Inbox.tickId(find.rule(), find.tick()))
                 .thenApply(found -> new ShardCommand.TickFound(find, found.isPresent()));
     }
 }

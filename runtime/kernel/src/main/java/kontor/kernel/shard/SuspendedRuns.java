@@ -2,15 +2,11 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Supplier;
 import kontor.kernel.flow.Pass.Status;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Model;
-import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
@@ -19,36 +15,42 @@ import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 final class SuspendedRuns {
-    private final Supplier<Model> model;
+    private final ShardContext context;
+    private final PendingReads reads;
+    private final PassTable table;
+    private final Passes passes;
+    private final Batches batches;
+    private final EachSteps each;
     private final Runs runs;
-    private final Operations operations;
-    private final RunWaiters waiters;
-    private final Backlog backlog;
-    private final PendingReads reads = new PendingReads();
-    private final Set<String> blocked = new LinkedHashSet<>();
+    private final RunCompletion completion;
 
-    SuspendedRuns(Supplier<Model> model, Runs runs, RunWaiters waiters, Backlog backlog) {
-        this.waiters = waiters;
-        this.backlog = backlog;
-        this.model = model;
+    SuspendedRuns(
+            ShardContext context,
+            PendingReads reads,
+            PassTable table,
+            Passes passes,
+            Batches batches,
+            EachSteps each,
+            Runs runs,
+            RunCompletion completion) {
+        this.context = context;
+        this.reads = reads;
+        this.table = table;
+        this.passes = passes;
+        this.batches = batches;
+        this.each = each;
         this.runs = runs;
-        this.operations = new Operations(model, runs, this);
-    }
-
-    Operations operations() {
-        return operations;
+        this.completion = completion;
     }
 
     /** Recovers a run after a crash. */
     void recover(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (run.isCancelling()) {
-            operations.end(active, now, out);
+            cancel(active, Moment.of(now), out);
             return;
         }
         if (Batches.follows(active)) {
@@ -56,188 +58,146 @@ final class SuspendedRuns {
         }
         if (RunLifecycle.allows(run.state(), Input.RECOVER)) {
             if (run.state() == RunState.RUNNING) {
-                resume(active, run, Start.INTERRUPTED, out);
+                resume(active, run, Start.INTERRUPTED, now, out);
             } else {
-                retry(active, run.attempts(), out);
+                retry(active, run.attempts(), now, out);
             }
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.state() == RunState.RETRYING) {
                 runs.restoreTurn(run);
             }
-            timer(run, out);
+            Runs.timer(run, out);
         }
-    }
-
-    void blocked(String run) {
-        blocked.add(run);
-    }
-
-    /** Retries the blocked runs: another release may have the code that they need. */
-    void unblock() {
-        blocked.forEach(this::answered);
-        blocked.clear();
     }
 
     private static RunRecord starting(RunRecord run, int attempt) {
         return run.starting(attempt, run.fingerprint());
     }
 
-    /** Sets a run's timer, if it has a time to wake. */
-    static void timer(RunRecord run, Out out) {
-        if (run.wakeAt() != null) {
-            out.effect(new Effect.Timer(new Due(run.wakeAt(), run.id(), null)));
-        }
-    }
-
-    void resume(ActiveRun active, RunRecord run, Start start, Out out) {
-        if (model.get().ruleOf(run) == null) {
+    void resume(ActiveRun active, RunRecord run, Start start, Instant now, Out out) {
+        if (context.model().ruleOf(run) == null) {
             var stopped = run.in(RunLifecycle.next(run.state(), Input.BLOCK));
             if (active.run().state() != RunState.BLOCKED) {
                 var error = Resumption.blocked(start == Start.INTERRUPTED, "the rule is gone", Resumption.notKept(run));
-                changed(run.id());
+                reads.changed(run.id());
                 out.event(new ShardEvent.Moved(stopped.withError(error)));
-                runs.batches()
-                        .tell(
-                                stopped.withError(error),
-                                active.steps(),
-                                runs.passes().now(),
-                                out);
+                batches.tell(stopped.withError(error), active.steps(), now, out);
             }
-            runs.passes().left(stopped, Status.SUSPENDED, out);
-            blocked(run.id());
+            passes.left(stopped, Status.SUSPENDED, now, out);
+            runs.blocked(run.id());
             return;
         }
         if (!run.equals(active.run())) {
             out.event(new ShardEvent.Moved(run));
         }
-        runs.enter(new LoadedRun(run, active.message(), active.steps(), start), out);
+        runs.enter(new LoadedRun(run, active.message(), active.steps(), start), now, out);
     }
 
     /** Starts another attempt. */
-    void retry(ActiveRun active, int attempt, Out out) {
+    void retry(ActiveRun active, int attempt, Instant now, Out out) {
         resume(
                 active,
                 starting(active.run(), attempt),
                 active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY,
+                now,
                 out);
     }
 
-    // --- reading
-
-    /** Reads a run, in order to resume it. */
-    void load(String run, Out out) {
-        reads.request(run, out);
-    }
-
-    /** Notes that a run has changed, which makes a read under way stale. */
-    void changed(String run) {
-        reads.changed(run);
-    }
-
-    /** Notes that the outcome that a run waits for is recorded. The run continues when the shard has room. */
-    void answered(String run) {
-        changed(run);
-        backlog.add(new Due(Instant.MIN, run, null));
-    }
-
-    /** Handles a run that has been read. */
-    void loaded(ActiveRun active, Instant now, Out out) {
-        var run = active.run().id();
-        if (!reads.isCurrent(run, out)) {
-            operations.applyIfLoaded(run, out);
-            return;
-        }
-        if (active.run().state().ended()) {
-            waiters.ended(run, out);
-        }
-        if (runs.batches().loaded(run, active, now, out)) {
-            operations.readAgain(run, out);
-        } else if (!operations.loaded(active, out)) {
-            wake(active, now, out);
-        }
-        if (!runs.isLoaded(run)) {
-            backlog.finished(run);
-        }
-    }
-
-    /** Handles a read that found no run, or that failed. */
-    void notLoaded(String run, boolean missing, Out out) {
-        if (!missing) {
-            reads.failed(run);
-            operations.refuse(
-                    run,
-                    new KontorException(
-                            Code.NODE_UNAVAILABLE,
-                            "the run '" + run + "' cannot be read from the store now; try again in a moment"),
-                    out);
-        } else if (reads.isCurrent(run, out)) {
-            operations.refuse(run, ShardMachine.noRun(run), out);
-            runs.batches().loaded(run, null, runs.passes().now(), out);
-            waiters.ended(run, out);
-            backlog.finished(run);
-        }
-    }
-
-    PendingReads reads() {
-        return reads;
-    }
+    // --- waking
 
     // Resumes a run whose time has come, or whose answer has arrived.
-    private void wake(ActiveRun active, Instant now, Out out) {
+    void wake(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         if (runs.isLoaded(run.id())) {
             return;
         }
         if (run.isCancelling()) {
-            operations.end(active, now, out);
+            cancel(active, Moment.of(now), out);
             return;
         }
-        if (Batches.follows(active) || runs.passes().resumes(active, out)) {
+        if (Batches.follows(active) || passedGates(active, now, out)) {
             return;
         }
         if (run.state() == RunState.RUNNING) {
             // The answer is already recorded, so no later step can have been attempted.
-            resume(active, starting(run, run.attempts()), Start.FIRST, out);
+            resume(active, starting(run, run.attempts()), Start.FIRST, now, out);
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
-                timer(run, out);
+                Runs.timer(run, out);
             } else {
-                endPause(active, now, out);
+                endPause(active, Moment.of(now), out);
             }
-        } else if (RunLifecycle.allows(run.state(), Input.DEPLOY) && !blocked.contains(run.id())) {
-            retry(active, run.attempts(), out);
+        } else if (RunLifecycle.allows(run.state(), Input.DEPLOY) && !runs.isBlocked(run.id())) {
+            retry(active, run.attempts(), now, out);
+        }
+    }
+
+    /** Continues a run that was read because it has passed its gates. Returns false for any other run. */
+    private boolean passedGates(ActiveRun active, Instant now, Out out) {
+        var run = active.run();
+        var pass = table.of(run.id());
+        if (pass != null && pass.status() == Status.ADMITTED) {
+            resume(
+                    active,
+                    run.starting(run.attempts(), run.fingerprint()),
+                    Start.valueOf(pass.terms().start()),
+                    now,
+                    out);
+            return true;
+        }
+        if (pass != null && pass.ends()) {
+            // Its wait at the gate is over, and it ends without executing.
+            var running = run.starting(run.attempts(), run.fingerprint());
+            var loaded = new LoadedRun(running, active.message(), active.steps(), Start.FIRST);
+            var error = pass.end() instanceof Outcome.Refused refused ? refused : null;
+            var value = pass.end() instanceof Outcome.Done(var done) ? done : null;
+            if (pass.status() == Status.DROPPED) {
+                completion.end(loaded, Input.CANCEL, Debounces.DROPPED, value, Moment.of(now), out);
+            } else {
+                completion.end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, value, Moment.of(now), out);
+            }
+            return true;
+        }
+        return false;
+    }
+
+    /** Reads an admitted run again, after an operation has consumed its read. */
+    void reloadIfDue(String run, Out out) {
+        var pass = table.of(run);
+        if (pass != null && (pass.status() == Status.ADMITTED || pass.ends())) {
+            reads.request(run, out);
         }
     }
 
     /** Continues a run that sleeps, waits or backs off, because its time has come or it was woken manually. */
-    void endPause(ActiveRun active, Instant now, Out out) {
+    void endPause(ActiveRun active, Moment now, Out out) {
         if (active.run().state() == RunState.RETRYING) {
-            retry(active, active.run().attempts() + 1, out);
+            retry(active, active.run().attempts() + 1, now.clock(), out);
         } else if (!stopsBranches(active, now, out)) {
             endWait(active, now, out);
         }
     }
 
     // The run is then read again: this read may lack the latest outcomes.
-    private boolean stopsBranches(ActiveRun active, Instant now, Out out) {
+    private boolean stopsBranches(ActiveRun active, Moment now, Out out) {
         var run = active.run();
         for (var step : active.steps()) {
-            if (step.outcome() == null && runs.eachSteps().hasBranches(run.id(), step.index())) {
+            if (step.outcome() == null && each.hasBranches(run.id(), step.index())) {
                 out.event(new ShardEvent.Moved(run));
-                runs.eachSteps().stop(run.id(), step.index(), Branches.Stop.TIMEOUT, now, out);
+                each.stop(run.id(), step.index(), Branches.Stop.TIMEOUT, now, out);
                 return true;
             }
         }
         return false;
     }
 
-    private void endWait(ActiveRun active, Instant now, Out out) {
+    private void endWait(ActiveRun active, Moment now, Out out) {
         var run = active.run();
         var steps = new ArrayList<>(active.steps());
         // Only the last open step: a failed attempt that was compensated may have left earlier ones open.
         for (int i = steps.size() - 1; i >= 0; i--) {
             if (steps.get(i).outcome() == null) {
-                var done = steps.get(i).ended(new Done(Json.of(null)), now);
+                var done = steps.get(i).ended(new Done(Json.of(null)), now.date());
                 out.event(new ShardEvent.Stepped(run.id(), List.of(done)));
                 if (run.state() == RunState.WAITING) {
                     Runs.endWaits(run.id(), WaitKey.of(done), out);
@@ -248,6 +208,20 @@ final class SuspendedRuns {
         }
         // An earlier release has left the errors of failed attempts on a run that sleeps.
         var woken = starting(run, run.attempts()).withError(null);
-        resume(new ActiveRun(run, active.message(), steps), woken, Start.FIRST, out);
+        resume(new ActiveRun(run, active.message(), steps), woken, Start.FIRST, now.clock(), out);
+    }
+
+    /** Cancels a run that is not in memory, together with its waits and pages. */
+    void cancel(ActiveRun active, Moment now, Out out) {
+        var run = active.run();
+        for (var step : active.steps()) {
+            if (step.outcome() == null && run.state() == RunState.WAITING) {
+                Runs.endWaits(run.id(), WaitKey.of(step), out);
+                each.cancel(run.id(), step.index(), run.cancelledBy(), now, out);
+            }
+        }
+        var start = run.wasInterrupted() ? LoadedRun.Start.INTERRUPTED : LoadedRun.Start.RETRY;
+        var ending = new LoadedRun(run, active.message(), active.steps(), start);
+        completion.endCancelled(ending, now, out);
     }
 }

@@ -7,12 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import kontor.kernel.message.Ids;
-import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.Cron;
 import kontor.kernel.schedule.ScheduleChange;
-import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.sdk.Missed;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * exactly once across restarts and long outages.
  */
 final class Ticks {
-    /** The type of a tick's message. */
-    static final String TYPE = "kontor.tick";
     /** The maximum number of ticks that begin at once, if they may overlap. */
     private static final int MAX_AT_ONCE = 1_000;
     /** The pause before further missed ticks begin. */
@@ -35,13 +31,12 @@ final class Ticks {
     /** Replaces {@link #LATE} for a tick whose successor is also due. */
     private static final Duration OVERTAKEN = Duration.ofSeconds(5);
 
+    private final ShardContext context;
+    private final Inbox inbox;
     private final Map<String, Schedule> schedules = new TreeMap<>();
     /** Stored schedules whose rules the model does not have. */
     private final Map<String, ScheduleState> unloaded = new TreeMap<>();
 
-    private final Settings settings;
-    private Model model;
-    private @Nullable Inbox inbox;
     private boolean recovered;
     private long lookups;
 
@@ -94,19 +89,18 @@ final class Ticks {
         }
     }
 
-    Ticks(Settings settings, Model model, ShardSnapshot snapshot) {
-        this.settings = settings;
-        this.model = model;
+    Ticks(ShardContext context, Inbox inbox, ShardSnapshot snapshot) {
+        this.context = context;
+        this.inbox = inbox;
         snapshot.schedules().forEach(state -> unloaded.put(state.rule(), state));
         wanted().forEach(this::load);
     }
 
     private Map<String, Listens.Ticks> wanted() {
         var wanted = new TreeMap<String, Listens.Ticks>();
-        for (var rule : model.rules()) {
-            var name = model.firstNameOf(rule.name());
-            if (rule.listens() instanceof Listens.Ticks ticks
-                    && Ids.shard(name, settings.shards()) == settings.shard()) {
+        for (var rule : context.model().rules()) {
+            var name = context.model().firstNameOf(rule.name());
+            if (rule.listens() instanceof Listens.Ticks ticks && Ids.shard(name, context.shards()) == context.shard()) {
                 wanted.put(name, ticks);
             }
         }
@@ -127,8 +121,7 @@ final class Ticks {
     }
 
     /** Switches to another release. A schedule with unchanged times is not affected. */
-    void deploy(Model next, Instant now, Out out) {
-        model = next;
+    void deploy(Instant now, Out out) {
         var wanted = wanted();
         for (var state : states()) {
             var ticks = wanted.get(state.rule());
@@ -146,15 +139,6 @@ final class Ticks {
             }
         });
         retire(out);
-    }
-
-    /** The id of a tick's message. It names the time of the schedule, not that of the clock: so a tick runs once. */
-    static String id(String rule, Instant tick) {
-        return "every/" + rule + "/" + tick;
-    }
-
-    void connect(Inbox inbox) {
-        this.inbox = inbox;
     }
 
     List<ScheduleState> states() {
@@ -223,7 +207,7 @@ final class Ticks {
         var cron = schedule.ticks.cron();
         switch (schedule.ticks.missed()) {
             case LATEST -> cron.last(schedule.last, now).ifPresent(tick -> tick(schedule, tick, now, out));
-            case ALL -> catchUp(schedule, now, out);
+            case ALL -> catchUp(schedule, Moment.of(now), out);
             case NONE ->
                 cron.last(schedule.last, now).ifPresent(tick -> {
                     schedule.last = tick;
@@ -300,10 +284,10 @@ final class Ticks {
     }
 
     /** Runs the missed ticks, oldest first: one after the other, or many at once if they may overlap. */
-    private void catchUp(Schedule schedule, Instant now, Out out) {
+    private void catchUp(Schedule schedule, Moment now, Out out) {
         int max = schedule.ticks.overlap() ? MAX_AT_ONCE : schedule.open == null ? 1 : 0;
         for (int i = 0; i < max; i++) {
-            var tick = schedule.owed(now);
+            var tick = schedule.owed(now.date());
             if (tick.isEmpty()) {
                 return;
             }
@@ -313,7 +297,7 @@ final class Ticks {
 
     private void tick(Schedule schedule, Instant tick, Instant now, Out out) {
         if (schedule.open == null || schedule.ticks.overlap()) {
-            run(schedule, tick, now, out);
+            run(schedule, tick, Moment.of(now), out);
             return;
         }
         var waiting = schedule.waiting;
@@ -324,10 +308,7 @@ final class Ticks {
         schedule.waiting = tick;
     }
 
-    private void run(Schedule schedule, Instant tick, Instant now, Out out) {
-        if (inbox == null) {
-            throw new IllegalStateException("the machine's parts are connected by its constructor");
-        }
+    private void run(Schedule schedule, Instant tick, Moment now, Out out) {
         var run = inbox.tick(schedule.rule, tick, now, out);
         schedule.reach(tick);
         if (schedule.lookup != null && schedule.lookup.tick().equals(tick)) {
@@ -339,8 +320,8 @@ final class Ticks {
     }
 
     /** Starts the tick that waited for a run to end. */
-    void ended(RunRecord run, Instant now, Out out) {
-        var rule = model.firstNameOf(run.rule());
+    void ended(RunRecord run, Moment now, Out out) {
+        var rule = context.model().firstNameOf(run.rule());
         unloaded.computeIfPresent(
                 rule,
                 (_, state) -> run.id().equals(state.open())

@@ -19,7 +19,7 @@ final class Urgency {
                     Effect.Load _,
                     Effect.ReadPage _,
                     Effect.FindTick _ -> now();
-            case Effect.Announce _, Effect.Search _, Effect.Timer _, Effect.TickTimer _ -> {
+            case Effect.Announce _, Effect.Search _, Effect.Timer _, Effect.TickTimer _, Effect.GateTimer _ -> {
                 // These can wait for the end of the run.
             }
         }

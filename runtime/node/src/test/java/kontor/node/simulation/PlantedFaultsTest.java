@@ -45,7 +45,7 @@ class PlantedFaultsTest {
                 Promise.NOBODY_STALLS_ON_ITS_ASKER,
                 2,
                 KERNEL + "shard/Passes",
-                "pass != null && Askers.isInTheWay(pass, model.get())",
+                "Askers.isInTheWay(pass, context.model())",
                 "false");
 
         final Promise promise;

@@ -47,7 +47,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Deque<ShardCommand> inbound = new ArrayDeque<>();
     private final Set<ShardCommand> recovered = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<String, EntityHost> entities = new HashMap<>();
-    private final Map<String, Effect.TickTimer> ticks = new HashMap<>();
+    private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
     private final VirtualRuns runs;
@@ -369,7 +369,8 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.Post(var to, var envelopes) -> node.send(to, new ShardCommand.Deliver(number, envelopes));
             case Effect.Acknowledge(var to, var taken) -> node.send(to, new ShardCommand.Acknowledged(number, taken));
             case Effect.Timer(var due) -> timer(due);
-            case Effect.TickTimer tick -> tickTimer(tick);
+            case Effect.TickTimer tick -> setAlarm(new ShardCommand.TickDue(tick.rule()), tick.at());
+            case Effect.GateTimer(var at) -> setAlarm(new ShardCommand.GatesDue(), at);
             case Effect.Load(var run) ->
                 query(() -> context.chance.readFails()
                         ? CompletableFuture.completedStage(new ShardCommand.NotLoaded(run, false))
@@ -388,12 +389,12 @@ final class VirtualShard implements ShardDriver.Host {
         }
     }
 
-    // A rule has one timer: a later one replaces it.
-    private void tickTimer(Effect.TickTimer tick) {
-        ticks.put(tick.rule(), tick);
-        clock.at(tick.at(), () -> {
-            if (ticks.remove(tick.rule(), tick)) {
-                tell(new ShardCommand.TickDue(tick.rule()));
+    // A schedule has one timer, and so have the gates: a later one replaces it.
+    private void setAlarm(ShardCommand command, Instant at) {
+        alarms.put(command, at);
+        clock.at(at, () -> {
+            if (alarms.remove(command, at)) {
+                tell(command);
             }
         });
     }

@@ -1,0 +1,218 @@
+package kontor.kernel.shard;
+
+import java.time.Instant;
+import java.util.List;
+import kontor.kernel.flow.Pass.Status;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.RunLifecycle.Input;
+import kontor.kernel.where.WaitAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the reports of the runs that execute, and the answers for which they wait. */
+final class Attempts {
+    private final ShardContext context;
+    private final Outbox outbox;
+    private final PendingReads reads;
+    private final PassTable table;
+    private final Passes passes;
+    private final EachSteps each;
+    private final Runs runs;
+    private final RunCompletion completion;
+
+    Attempts(
+            ShardContext context,
+            Outbox outbox,
+            PendingReads reads,
+            PassTable table,
+            Passes passes,
+            EachSteps each,
+            Runs runs,
+            RunCompletion completion) {
+        this.context = context;
+        this.outbox = outbox;
+        this.reads = reads;
+        this.table = table;
+        this.passes = passes;
+        this.each = each;
+        this.runs = runs;
+        this.completion = completion;
+    }
+
+    private @Nullable LoadedRun current(String run, long token) {
+        var loaded = runs.find(run);
+        return loaded != null && loaded.token == token ? loaded : null;
+    }
+
+    private void saveProgress(LoadedRun loaded, Progress progress, Instant now, Out out) {
+        reads.changed(loaded.run.id());
+        var choice = progress.choice();
+        if (choice != null) {
+            loaded.run = loaded.run.following(choice.release(), choice.fingerprint());
+            out.event(new ShardEvent.Moved(loaded.run));
+        }
+        if (!progress.steps().isEmpty()) {
+            out.event(new ShardEvent.Stepped(loaded.run.id(), progress.steps()));
+            progress.steps().forEach(loaded::note);
+            if (progress.steps().stream().anyMatch(Attempts::isAdvance)) {
+                advanced(loaded, out);
+            }
+        }
+        progress.sends().forEach(send -> outbox.send(send, now, out));
+    }
+
+    // A batch that is lined up again has done no more than before.
+    private static boolean isAdvance(StepRecord step) {
+        return step.outcome() != null && !StepKind.BATCH.is(step) && !StepKind.PAYLOADS.is(step);
+    }
+
+    /** Clears the error of a run that has got past it. {@link RunCompletion} then counts its next failure as the first. */
+    private static void advanced(LoadedRun loaded, Out out) {
+        if (loaded.run.error() != null) {
+            loaded.run = loaded.run.withError(null);
+            out.event(new ShardEvent.Moved(loaded.run));
+        }
+    }
+
+    void record(String run, long token, Progress progress, Instant now, Out out) {
+        var loaded = current(run, token);
+        if (loaded == null) {
+            out.effect(new Effect.Abandon(run, token));
+            return;
+        }
+        saveProgress(loaded, progress, now, out);
+        if (!runs.isLoaded(run)) {
+            // It has sent a command on this shard, and given way to it.
+            return;
+        }
+        if (loaded.run.isCancelling()) {
+            completion.endCancelled(loaded, Moment.of(now), out);
+            out.effect(new Effect.Abandon(run, token));
+        } else {
+            out.effect(new Effect.Recorded(run, token));
+        }
+    }
+
+    void suspend(String run, long token, Progress progress, Suspension reason, Instant now, Out out) {
+        var loaded = current(run, token);
+        if (loaded == null) {
+            return;
+        }
+        saveProgress(loaded, progress, now, out);
+        if (loaded.run.isCancelling()) {
+            completion.endCancelled(loaded, Moment.of(now), out);
+            return;
+        }
+        advanced(loaded, out);
+        switch (reason) {
+            case Suspension.Sleep(var until) -> runs.suspendAs(loaded, Input.SLEEP, until, out);
+            case Suspension.Next next -> await(loaded, List.of(next), out);
+            case Suspension.AnyOf(var waits) -> await(loaded, waits, out);
+            case Suspension.Reply(var step) -> {
+                if (loaded.isOpen(step)) {
+                    runs.suspendAs(loaded, Input.WAIT, null, out);
+                } else {
+                    // The answer has overtaken the suspension.
+                    reads.answered(run);
+                }
+            }
+            case Suspension.Each(var step, var noun, var where) -> {
+                runs.suspendAs(loaded, Input.WAIT, null, out);
+                each.open(run, step, EachState.initial(noun, where), Moment.of(now), out);
+            }
+            case Suspension.Branch(var step, var plan, var until) -> {
+                runs.suspendAs(loaded, Input.WAIT, until, out);
+                each.open(run, step, EachState.of(plan, 0, List.of(), 0, 0), Moment.of(now), out);
+            }
+        }
+        runs.leave(loaded, resting(reason), now, out);
+    }
+
+    // A run keeps its permits for its branches.
+    private static Status resting(Suspension reason) {
+        return switch (reason) {
+            case Suspension.Reply _ -> Status.ASKING;
+            case Suspension.Branch _ -> Status.EXECUTING;
+            default -> Status.SUSPENDED;
+        };
+    }
+
+    private void await(LoadedRun loaded, List<Suspension.Next> waits, Out out) {
+        runs.suspendAs(loaded, Input.WAIT, waits.getFirst().until(), out);
+        for (int i = 0; i < waits.size(); i++) {
+            var next = waits.get(i);
+            int key = new WaitKey(next.step(), i, waits.size()).number();
+            var address = WaitAddress.of(next.type(), next.equals());
+            var wait = new ShardEvent.Awaiting(loaded.run.id(), key, next.type(), next.equals(), next.since(), address);
+            out.event(wait);
+            out.effect(new Effect.Search(wait.in(context.shard())));
+        }
+    }
+
+    void finish(String run, long token, Progress progress, End end, Instant now, Out out) {
+        var loaded = current(run, token);
+        if (loaded == null) {
+            return;
+        }
+        saveProgress(loaded, progress, now, out);
+        // The cancellation was acknowledged, so it holds even if the body has finished.
+        if (loaded.run.isCancelling()) {
+            completion.endCancelled(loaded, Moment.of(now), out);
+            return;
+        }
+        completion.ended(loaded, end, Moment.of(now), out);
+    }
+
+    void cancelled(String run, long token, Progress progress, Instant now, Out out) {
+        var loaded = current(run, token);
+        if (loaded != null) {
+            saveProgress(loaded, progress, now, out);
+            completion.endCancelled(loaded, Moment.of(now), out);
+        }
+    }
+
+    // --- answers
+
+    void replied(String run, int step, Outcome outcome, Instant now, Out out) {
+        reads.changed(run);
+        out.event(new ShardEvent.Answered(run, step, outcome, now));
+        var loaded = runs.find(run);
+        if (loaded != null) {
+            loaded.answered(step);
+            out.effect(new Effect.Replied(run, step, outcome));
+        } else {
+            reads.answered(run);
+        }
+    }
+
+    void matched(String run, int wait, Message message, Instant now, Out out) {
+        var key = WaitKey.of(wait);
+        out.event(new ShardEvent.Answered(run, key.step(), new Done(key.outcome(message)), now));
+        Runs.endWaits(run, key, out);
+        reads.answered(run);
+    }
+
+    /** Takes the thread and the permits from a run that waits for a queued one, which may need these permits. */
+    void giveWay(String run, int step, Instant now, Out out) {
+        var pass = table.of(run);
+        if (pass != null && each.hasBranches(run, step)) {
+            passes.waitsForBranches(pass, now, out);
+        }
+        var loaded = runs.find(run);
+        if (loaded == null || !loaded.waitsAt(step)) {
+            return;
+        }
+        if (pass != null && passes.makesWay(pass, now)) {
+            out.effect(new Effect.Abandon(run, loaded.token));
+            suspend(run, loaded.token, Progress.NONE, new Suspension.Reply(step), now, out);
+        }
+        passes.tellAsker(loaded, now, out);
+    }
+}

@@ -1,0 +1,15 @@
+package kontor.kernel.shard;
+
+import java.time.Instant;
+
+/**
+ * The time of a decision. Its two parts differ only for a manual operation that has waited for its run to be read.
+ *
+ * @param clock when the shard decides; gates go by this
+ * @param date the time that records show: for an operation and all that follows from it, when it was given
+ */
+record Moment(Instant clock, Instant date) {
+    static Moment of(Instant clock) {
+        return new Moment(clock, clock);
+    }
+}

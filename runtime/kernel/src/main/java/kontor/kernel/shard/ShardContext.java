@@ -1,0 +1,54 @@
+package kontor.kernel.shard;
+
+import java.util.function.DoubleSupplier;
+import kontor.kernel.guard.Guard;
+import kontor.kernel.message.LogicalClock;
+import kontor.kernel.model.Model;
+
+/** The values that all parts of one shard share. Only the release changes. */
+final class ShardContext {
+    private final int shard;
+    private final int shards;
+    private final DoubleSupplier jitter;
+    private final LogicalClock clock;
+    private final Guard guard;
+    private Model model;
+
+    ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
+        this.shard = shard;
+        this.shards = shards;
+        this.model = model;
+        this.jitter = jitter;
+        this.clock = clock;
+        this.guard = guard;
+    }
+
+    int shard() {
+        return shard;
+    }
+
+    int shards() {
+        return shards;
+    }
+
+    Model model() {
+        return model;
+    }
+
+    void deploy(Model next) {
+        model = next;
+    }
+
+    /** Draws a number from 0 to 1. */
+    double chance() {
+        return jitter.getAsDouble();
+    }
+
+    LogicalClock clock() {
+        return clock;
+    }
+
+    Guard guard() {
+        return guard;
+    }
+}
