@@ -7,4 +7,6 @@ public interface Backend {
     ShardRows shardRows();
 
     EntityRows entities();
+
+    ListRows lists();
 }

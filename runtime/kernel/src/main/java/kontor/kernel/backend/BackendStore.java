@@ -3,6 +3,7 @@ package kontor.kernel.backend;
 import static kontor.kernel.backend.Parallel.catching;
 import static kontor.kernel.port.Futures.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -16,15 +17,20 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
+import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** A store over a {@link Backend}. A subclass only opens and closes its backend. */
@@ -226,5 +232,91 @@ public abstract class BackendStore implements Store {
     @Override
     public CompletionStage<List<String>> problems(@Nullable String noun) {
         return verify(_ -> {}).thenApply(all -> Verify.about(noun, all));
+    }
+
+    // --- lists
+
+    private Lists lists() {
+        return new Lists(backend().lists());
+    }
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
+        return backend().lists().message(source, id);
+    }
+
+    @Override
+    public CompletionStage<Optional<LoggedMessage>> message(String id) {
+        return backend().lists().message(null, id);
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messages(
+            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return lists().messages(type, since, limit, cursor);
+    }
+
+    @Override
+    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
+        return lists().messagesAfter(position, limit);
+    }
+
+    @Override
+    public CompletionStage<Long> lastPosition() {
+        return backend().lists().lastPosition();
+    }
+
+    @Override
+    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
+        return lists().arrived(type, equals, since, limit);
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
+        return lists().arrivedSince(type, since, cursor);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runs(
+            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return lists().runs(state, rule, limit, cursor);
+    }
+
+    @Override
+    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int most) {
+        return lists().countRuns(state, rule, most);
+    }
+
+    @Override
+    public CompletionStage<Optional<RunWithSteps>> run(String id) {
+        return parked(id)
+                .thenApply(found -> found.map(one ->
+                        new RunWithSteps(one.run(), one.steps(), one.message().cause())));
+    }
+
+    @Override
+    public CompletionStage<Optional<EachState>> openEach(String run) {
+        return backend().lists().openEach(run);
+    }
+
+    @Override
+    public CompletionStage<List<ScheduleRow>> schedules() {
+        return lists().schedules();
+    }
+
+    @Override
+    public CompletionStage<Page<EntityRow>> rows(
+            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        return lists().rows(noun, where, sort, limit, cursor);
+    }
+
+    @Override
+    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        return catching(() -> backend().lists().ids(noun, where, after, limit));
+    }
+
+    /** Returns a page of the rows of a stored noun, with a member for every column. */
+    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return lists().storedRows(noun, cursor);
     }
 }

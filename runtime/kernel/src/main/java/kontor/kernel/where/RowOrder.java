@@ -55,7 +55,12 @@ public final class RowOrder {
         return new Place(keys, id);
     }
 
-    /** Reads {@link Place#json}; returns empty if the text is not a place in this order. */
+    /**
+     * Reads {@link Place#json}; returns empty if the text is not a place in this order.
+     *
+     * @deprecated use {@link Place#parse}
+     */
+    @Deprecated
     public Optional<Place> parse(String json) {
         return Place.parse(json, sorts.size());
     }

@@ -1,31 +1,22 @@
 package kontor.store.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
 import kontor.kernel.backend.EntityRows;
+import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardWrites;
-import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
-import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
-import kontor.kernel.shard.EachState;
-import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.sdk.words.Sort;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Retries;
 import kontor.store.cassandra.entity.EntityPlans;
@@ -35,8 +26,7 @@ import kontor.store.cassandra.log.CassandraMetrics;
 import kontor.store.cassandra.log.EntryApplier;
 import kontor.store.cassandra.log.ShardLog;
 import kontor.store.cassandra.log.ShardLogs;
-import kontor.store.cassandra.query.EntityReads;
-import kontor.store.cassandra.query.StoredRows;
+import kontor.store.cassandra.query.RowScans;
 import kontor.store.cassandra.shard.ShardPlans;
 import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.read.MessageReads;
@@ -65,12 +55,10 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final NounTables nouns;
     private final ShardLogs logs;
     private final PlainJournal journal;
-    private final EntityReads entities;
-    private final MessageReads messageReads;
-    private final RunReads runReads;
     private final Backend backend;
 
-    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities) implements Backend {}
+    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists)
+            implements Backend {}
 
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
     private volatile boolean inspected;
@@ -96,14 +84,12 @@ public final class CassandraStore extends BackendStore implements JournalStore {
                 metrics);
 
         this.journal = new DocumentJournal(new CassandraDocuments(cql, retries, pendingWrites));
-        this.entities = new EntityReads(cql, nouns);
-
-        this.messageReads = new MessageReads(cql);
-        this.runReads = new RunReads(cql, shards);
+        var runReads = new RunReads(cql, shards);
         this.backend = new Ports(
                 new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
                 new ShardReads(cql, shards, runReads, logs, metrics),
-                new CassandraEntities(cql, nouns, createsSchema, metrics, retries, pendingWrites, pendingEntityWrites));
+                new CassandraEntities(cql, nouns, createsSchema, metrics, retries, pendingWrites, pendingEntityWrites),
+                new CassandraLists(cql, new MessageReads(cql), runReads, new RowScans(cql, nouns), metrics));
     }
 
     /**
@@ -191,92 +177,11 @@ public final class CassandraStore extends BackendStore implements JournalStore {
         return inspected ? CompletableFuture.allOf() : super.fill();
     }
 
-    private <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
-        return metrics.read(request);
-    }
-
-    // --- recovery
-
-    @Override
-    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
-        return read(() -> messageReads.arrivedSince(type, since, cursor));
-    }
-
-    @Override
-    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
-        return read(() -> messageReads.arrived(type, equals, since, limit));
-    }
-
     // --- entities
-
-    @Override
-    public CompletionStage<Page<EntityRow>> rows(
-            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return read(() -> entities.rows(noun, where, sort, limit, cursor));
-    }
-
-    @Override
-    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return read(() -> entities.ids(noun, where, after, limit));
-    }
 
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
-    }
-
-    // --- messages, runs, schedules
-
-    @Override
-    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        return read(() -> messageReads.message(source, id));
-    }
-
-    @Override
-    public CompletionStage<Optional<LoggedMessage>> message(String id) {
-        return read(() -> messageReads.message(id));
-    }
-
-    @Override
-    public CompletionStage<Page<LoggedMessage>> messages(
-            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
-        return read(() -> messageReads.messages(type, since, limit, cursor));
-    }
-
-    @Override
-    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
-        return read(() -> messageReads.messagesAfter(position, limit));
-    }
-
-    @Override
-    public CompletionStage<Long> lastPosition() {
-        return read(messageReads::lastPosition);
-    }
-
-    @Override
-    public CompletionStage<Page<RunRecord>> runs(
-            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return read(() -> runReads.runs(state, rule, limit, cursor));
-    }
-
-    @Override
-    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int most) {
-        return read(() -> runReads.count(state, rule, most));
-    }
-
-    @Override
-    public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return read(() -> runReads.run(id));
-    }
-
-    @Override
-    public CompletionStage<Optional<EachState>> openEach(String run) {
-        return read(() -> runReads.openEach(run));
-    }
-
-    @Override
-    public CompletionStage<List<ScheduleRow>> schedules() {
-        return read(runReads::schedules);
     }
 
     @Override
@@ -285,11 +190,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     }
 
     // --- maintenance
-
-    @Override
-    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
-        return read(() -> StoredRows.page(cql, noun, cursor));
-    }
 
     /** Refused with KON-3006: a cluster's store is backed up on Cassandra's nodes. */
     @Override

@@ -1,15 +1,12 @@
 package kontor.store.embedded;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -19,30 +16,22 @@ import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
 import kontor.kernel.backend.EntityRows;
+import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardWrites;
-import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
-import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
-import kontor.kernel.shard.EachState;
-import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.sdk.words.Sort;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.WriteQueue;
 import kontor.store.embedded.maintenance.FolderLock;
 import kontor.store.embedded.maintenance.StoreStartup;
-import kontor.store.embedded.query.EntityQueries;
-import kontor.store.embedded.query.MessageAndRunQueries;
-import kontor.store.embedded.query.RawRows;
 import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.query.SqliteLists;
 import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.search.EmbeddingIndex;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
@@ -134,13 +123,15 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.backend = ports();
     }
 
-    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities) implements Backend {}
+    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists)
+            implements Backend {}
 
     private Backend ports() {
         return new Ports(
                 new EmbeddedWrites(writer, nouns),
                 new EmbeddedShardRows(readers, writer),
-                new SqliteEntities(nouns, writer, lag, readers, listReaders, embeddings));
+                new SqliteEntities(nouns, writer, lag, readers, listReaders, embeddings),
+                new SqliteLists(nouns, lag, readers, listReaders));
     }
 
     /**
@@ -238,107 +229,11 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         }
     }
 
-    // --- recovery
-
-    @Override
-    public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
-        return readers.read(db -> MessageAndRunQueries.arrivedSince(db, type, since, cursor));
-    }
-
-    @Override
-    public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
-        return readers.read(db -> MessageAndRunQueries.arrived(db, type, equals, since, limit));
-    }
-
     // --- entities
-
-    @Override
-    public CompletionStage<Page<EntityRow>> rows(
-            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return withTable(
-                noun,
-                table ->
-                        listReaders.readInTransaction(db -> EntityQueries.rows(db, table, where, sort, limit, cursor)));
-    }
-
-    @Override
-    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return withTable(noun, table -> readers.read(db -> EntityQueries.ids(db, table, where, after, limit)));
-    }
 
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
-    }
-
-    private <T> CompletionStage<T> withTable(
-            String noun, java.util.function.Function<SqliteNounTable, CompletionStage<T>> operation) {
-        try {
-            return operation.apply(nouns.get(noun));
-        } catch (KontorException e) {
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    // --- messages, runs, schedules
-
-    @Override
-    public CompletionStage<Optional<LoggedMessage>> message(String source, String id) {
-        ReaderPool.Query<Optional<LoggedMessage>> query = db -> MessageAndRunQueries.message(db, source, id);
-        // Most ids are new and need not wait for the tables. A message that exists is read again, because its runs may
-        // have changed.
-        return lag.touches(id)
-                ? readers.read(query)
-                : readers.readWithoutWaiting(query)
-                        .thenCompose(found ->
-                                found.isEmpty() ? CompletableFuture.completedStage(found) : readers.read(query));
-    }
-
-    @Override
-    public CompletionStage<Optional<LoggedMessage>> message(String id) {
-        return readers.read(db -> MessageAndRunQueries.message(db, id));
-    }
-
-    @Override
-    public CompletionStage<Page<LoggedMessage>> messages(
-            @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
-        return listReaders.read(db -> MessageAndRunQueries.messages(db, type, since, limit, cursor));
-    }
-
-    @Override
-    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
-        return listReaders.read(db -> MessageAndRunQueries.after(db, position, limit));
-    }
-
-    @Override
-    public CompletionStage<Long> lastPosition() {
-        return readers.read(db -> db.number("SELECT max(position) FROM k_message"));
-    }
-
-    @Override
-    public CompletionStage<Page<RunRecord>> runs(
-            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return listReaders.read(db -> MessageAndRunQueries.runs(db, state, rule, limit, cursor));
-    }
-
-    @Override
-    public CompletionStage<Counted> countRuns(RunState state, @Nullable String rule, int max) {
-        return listReaders.read(db -> MessageAndRunQueries.countRuns(db, state, rule, max));
-    }
-
-    @Override
-    public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return readers.readById(id, db -> MessageAndRunQueries.run(db, id));
-    }
-
-    @Override
-    public CompletionStage<Optional<EachState>> openEach(String run) {
-        return readers.read(db -> MessageAndRunQueries.openEach(db, run));
-    }
-
-    @Override
-    public CompletionStage<List<ScheduleRow>> schedules() {
-        return readers.readInTransaction(MessageAndRunQueries::schedules);
     }
 
     @Override
@@ -356,11 +251,6 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<String> copiedAt() {
         return readers.read(db -> SqliteSchema.getMeta(db, Backups.COPIED));
-    }
-
-    @Override
-    public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
-        return listReaders.readInTransaction(db -> RawRows.page(db, noun, cursor));
     }
 
     @Override

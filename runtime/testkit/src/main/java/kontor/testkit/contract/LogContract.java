@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -113,6 +115,12 @@ public interface LogContract extends StoreUnderTest {
     }
 
     @Test
+    default void moreRunsAreCountedThanAPageHolds() {
+        log(330);
+        assertThat(got(store().countRuns(RunState.FAILED, null, 1_000))).isEqualTo(new Counted(110, false));
+    }
+
+    @Test
     default void theLogIsReadForwardsFromAPosition() {
         log(25);
         var first = got(store().messagesAfter(0, 10));
@@ -173,6 +181,13 @@ public interface LogContract extends StoreUnderTest {
         }
         assertThat(got(store().arrived("Thing.asked", Map.of("n", "9000"), at(0), 10)))
                 .hasSize(1);
+        var first = got(store().arrivedSince("Thing.asked", at(9_300), null));
+        var second = got(store().arrivedSince("Thing.asked", at(9_300), first.cursor()));
+        assertThat(Stream.concat(first.items().stream(), second.items().stream())
+                        .map(Message::id))
+                .isEqualTo(
+                        IntStream.range(9_300, 10_000).mapToObj(i -> "m-" + i).toList());
+        assertThat(second.cursor()).isNull();
     }
 
     @Test
@@ -216,6 +231,15 @@ public interface LogContract extends StoreUnderTest {
         assertThat(runs(RunState.RUNNING, "Rule.of", 100)).hasSize(8);
         assertThat(runs(RunState.COMPLETED, null, 100)).hasSize(9);
         assertThat(runs(null, "Rule.none", 100)).isEmpty();
+    }
+
+    @Test
+    default void aPageMayEndAmongTheRunsOfOneMessage() {
+        var message = message("m-1", "x", 1);
+        var runs = IntStream.range(0, 5).mapToObj(i -> run("r-" + i, 2, message, RunState.RUNNING, null));
+        record(2, 1, new ShardEvent.Accepted(message, runs.toList()));
+        assertThat(runs(null, null, 2)).containsExactly("r-4", "r-3", "r-2", "r-1", "r-0");
+        assertThat(runs(RunState.RUNNING, null, 2)).containsExactly("r-4", "r-3", "r-2", "r-1", "r-0");
     }
 
     private List<String> runs(@Nullable RunState state, @Nullable String rule, int limit) {

@@ -183,6 +183,16 @@ public interface RowContract extends StoreUnderTest {
     }
 
     @Test
+    default void theCursorOfAnotherListIsRefused() {
+        things("{'id':'t'}", "{'id':'t'}");
+        var byId = got(store().rows("Thing", Filter.EVERY, List.of(), 1, null)).cursor();
+        refused(store().rows("Thing", Filter.EVERY, Filters.sorts("views", THING), 1, byId), "KON-3422");
+        refused(store().messages(null, null, 1, byId), "KON-3422");
+        refused(store().runs(null, null, 1, byId), "KON-3422");
+        refused(store().arrivedSince("Thing.asked", StoreFixtures.START, byId), "KON-3422");
+    }
+
+    @Test
     default void idsComeInOrderAfterAnId() {
         for (var id : List.of("b", "a", "c", "é", "𝄞", "\uffee")) {
             kept(created(id, "{'id':'t'}", 1));

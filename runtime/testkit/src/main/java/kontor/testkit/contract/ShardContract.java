@@ -344,7 +344,10 @@ public interface ShardContract extends StoreUnderTest {
         record(3, 2, new ShardEvent.EachMoved("r-1", 4, begun));
         record(3, 3, new ShardEvent.EachMoved("r-1", 4, later));
         assertThat(shard().each()).containsExactly(new OpenEach("r-1", 4, later));
+        assertThat(got(store().openEach("r-1"))).contains(later);
+        assertThat(got(store().openEach("nobody"))).isEmpty();
         record(3, 4, new ShardEvent.EachMoved("r-1", 4, null));
+        assertThat(got(store().openEach("r-1"))).isEmpty();
         assertThat(shard().each()).isEmpty();
     }
 

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.StreamSupport;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -65,7 +64,8 @@ final class MemoryErasure {
     }
 
     private boolean isInMessages(String person) {
-        return StreamSupport.stream(tables.messages.after(0).spliterator(), false)
+        return tables.messages
+                .after(0)
                 .anyMatch(logged -> !data.map(logged.message, (owner, value) -> owner.equals(person) ? NULL : value)
                         .equals(logged.message.data()));
     }

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.PageCounts;
 import kontor.kernel.backend.Pruning;
@@ -38,10 +37,6 @@ final class MemoryShardRows implements ShardRows {
         return message.runs.stream().map(id -> tables.runs.require(id).run).toList();
     }
 
-    private Stream<MessageLog.Row> messagesAfter(long position) {
-        return StreamSupport.stream(tables.messages.after(position).spliterator(), false);
-    }
-
     @Override
     public CompletionStage<StoredShard> read(int shard, Instant horizon) {
         return tables.now(() -> new StoredShard(
@@ -51,7 +46,8 @@ final class MemoryShardRows implements ShardRows {
                         .map(row -> row.active(Integer.MAX_VALUE))
                         .toList(),
                 List.of(),
-                messagesAfter(0)
+                tables.messages
+                        .after(0)
                         .filter(row -> row.pending && row.shard == shard)
                         .map(row -> row.message)
                         .toList(),
@@ -116,7 +112,8 @@ final class MemoryShardRows implements ShardRows {
             @Override
             public CompletionStage<Batch<MessageLog.Row>> next(int limit) {
                 return tables.now(() -> {
-                    var old = messagesAfter(position)
+                    var old = tables.messages
+                            .after(position)
                             .filter(row -> row.message.accepted().isBefore(before))
                             .limit(limit)
                             .toList();

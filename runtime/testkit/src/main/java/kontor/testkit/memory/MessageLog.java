@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -53,17 +54,13 @@ final class MessageLog {
         byIdentity.remove(new Identity(logged.message.source(), logged.message.id()));
     }
 
-    long last() {
-        return last;
-    }
-
     /** Messages after a position, oldest first. */
-    Iterable<Row> after(long position) {
-        return byPosition.tailMap(position, false).values();
+    Stream<Row> after(long position) {
+        return byPosition.tailMap(position, false).values().stream();
     }
 
     /** Messages before a position, newest first. */
-    Iterable<Row> before(long position) {
-        return byPosition.headMap(position, false).descendingMap().values();
+    Stream<Row> before(long position) {
+        return byPosition.descendingMap().tailMap(position, false).values().stream();
     }
 }

@@ -2,43 +2,28 @@ package kontor.store.cassandra.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store.EntityRow;
-import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
-import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
-import kontor.kernel.where.RowOrder;
-import kontor.kernel.where.RowOrder.Place;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
-import kontor.sdk.words.Sort;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.EventTable;
 import kontor.store.cassandra.entity.NounTable;
 import kontor.store.cassandra.entity.NounTables;
-import org.jspecify.annotations.Nullable;
 
 /** Reads entities: their current state, history and rows. See {@link kontor.kernel.port.Store}. */
 public final class EntityReads {
     /** The maximum number of rows that one query reads, which takes a few seconds. */
     static final long MAX_ROWS_READ = 500_000;
 
-    private static final int CONCURRENCY = 16;
     private static final int EVENTS_PAGE = 64;
 
     private final Cql cql;
@@ -117,114 +102,6 @@ public final class EntityReads {
     }
 
     // --- rows
-
-    public CompletionStage<Page<EntityRow>> rows(
-            String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            var order = order(table.noun(), sort);
-            var from = cursor == null ? null : RowCursors.parse(order, cursor);
-            return sort.isEmpty()
-                    ? byId(table, order, where, limit, from)
-                    : sorted(table, order, where, sort, limit, from);
-        });
-    }
-
-    private static RowOrder order(NounModel noun, List<Sort<?>> sorts) {
-        for (var sort : sorts) {
-            if (Filters.shape(noun, sort.field()) == null) {
-                throw new KontorException(Code.UNKNOWN_FIELD, noun.name() + " has no field '" + sort.field() + "'");
-            }
-        }
-        return new RowOrder(noun, sorts);
-    }
-
-    private CompletionStage<Page<EntityRow>> byId(
-            NounTable table, RowOrder order, Filter where, int limit, @Nullable Place from) {
-        return new NounQuery(cql, table, where, table.all(), maxRows)
-                .rows(from == null ? null : from.id(), limit)
-                .thenApply(page -> {
-                    var items = page.items();
-                    return new Page<>(
-                            items,
-                            page.isFull() && !items.isEmpty()
-                                    ? RowCursors.of(order.place(
-                                            items.getLast().id(),
-                                            items.getLast().entity()))
-                                    : null);
-                });
-    }
-
-    // Reads all matching rows, and retains only the first ones in the sort order.
-    private CompletionStage<Page<EntityRow>> sorted(
-            NounTable table, RowOrder order, Filter where, List<Sort<?>> sort, int limit, @Nullable Place from) {
-        var paths = IndexFilter.fields(where);
-        sort.forEach(one -> paths.add(one.field()));
-        var some = table.some(paths);
-        var first = new PriorityQueue<>(order.comparator().reversed());
-        return new NounQuery(cql, table, where, some, maxRows)
-                .each(row -> {
-                    var place = order.place(NounTable.id(row), table.entity(some, row));
-                    if (from == null || order.comparator().compare(place, from) > 0) {
-                        first.add(place);
-                        if (first.size() > limit + 1) {
-                            first.remove();
-                        }
-                    }
-                })
-                .thenCompose(_ -> {
-                    var places = first.stream().sorted(order.comparator()).toList();
-                    return reread(table, places, where, 0, PageItems.ofRows(limit), places.size() > limit);
-                });
-    }
-
-    // Reads the whole rows, a few at a time, until the page is full.
-    private CompletionStage<Page<EntityRow>> reread(
-            NounTable table, List<Place> places, Filter where, int from, PageItems<EntityRow> page, boolean more) {
-        if (from == places.size()) {
-            // Each row is on the page or no longer matches.
-            var next = more ? RowCursors.of(places.getLast()) : null;
-            return CompletableFuture.completedStage(new Page<>(page.items(), next));
-        }
-        var some = places.subList(from, Math.min(places.size(), from + page.room()));
-        return reread(table, some, where).thenCompose(rows -> {
-            for (int i = 0; i < some.size(); i++) {
-                var row = rows.get(some.get(i).id());
-                if (row != null && !page.add(row)) {
-                    var next = from + i == 0 ? null : RowCursors.of(places.get(from + i - 1));
-                    return CompletableFuture.completedStage(new Page<>(page.items(), next));
-                }
-            }
-            return reread(table, places, where, from + some.size(), page, more);
-        });
-    }
-
-    // Reads the rows as they are now. Rows that no longer match are dropped.
-    private CompletionStage<Map<String, EntityRow>> reread(NounTable table, List<Place> places, Filter where) {
-        var all = table.all();
-        var rows = new HashMap<String, EntityRow>();
-        return Parallel.each(
-                        places,
-                        CONCURRENCY,
-                        place -> NounQuery.readRow(cql, all, place.id())
-                                .thenAccept(found -> found.filter(NounTable::exists)
-                                        .ifPresent(row -> {
-                                            var entity = table.row(all, row);
-                                            if (Matching.test(where, table.noun(), entity.id(), entity.entity())) {
-                                                synchronized (rows) {
-                                                    rows.put(entity.id(), entity);
-                                                }
-                                            }
-                                        })))
-                .thenApply(_ -> rows);
-    }
-
-    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).ids(after, limit);
-        });
-    }
 
     public CompletionStage<Long> count(String noun, Filter where) {
         return Cql.catching(() -> {

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.backend.Parallel;
-import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
@@ -114,12 +113,9 @@ public final class NounQuery {
 
     // --- in the order of ids
 
-    /** Returns a page of the matching rows after an id. */
-    CompletionStage<PageItems<EntityRow>> rows(@Nullable String after, int limit) {
-        var page = PageItems.ofRows(limit);
-        // One extra row shows whether there is another page.
-        return inOrder(after, limit + 1, WHOLE_ROWS_PAGE, this::matches, row -> page.add(table.row(selection, row)))
-                .thenApply(_ -> page);
+    /** Passes the matching rows after an id to the taker, until the limit is reached or the taker declines one. */
+    CompletionStage<Void> rows(@Nullable String after, int limit, Predicate<EntityRow> taker) {
+        return inOrder(after, limit, WHOLE_ROWS_PAGE, this::matches, row -> taker.test(table.row(selection, row)));
     }
 
     /** Returns the ids of the matching rows after an id, up to the limit. */

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.Sink;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
-import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a noun's rows by the store's own list of columns, without a record that describes them. */
 public final class StoredRows {
-    private static final int PAGE = 1_000;
-
     private StoredRows() {}
 
     public static CompletionStage<List<String>> nouns(Cql cql) {
@@ -34,22 +32,22 @@ public final class StoredRows {
                         .toList());
     }
 
-    public static CompletionStage<Page<JsonNode>> page(Cql cql, String noun, @Nullable String after) {
-        return NounTables.read(cql)
-                .thenCompose(columns -> {
-                    var table = table(
-                            noun,
-                            columns.stream()
-                                    .filter(column -> column.noun().equals(noun))
-                                    .toList());
-                    return new NounQuery(cql, table, Filter.EVERY, table.all(), Long.MAX_VALUE).rows(after, PAGE);
-                })
-                .thenApply(page -> new Page<>(
-                        page.items().stream()
-                                .<JsonNode>map(row ->
-                                        Objects.requireNonNull(row.entity().state()))
-                                .toList(),
-                        page.isFull() ? page.items().getLast().id() : null));
+    public static CompletionStage<Void> scan(
+            Cql cql, String noun, @Nullable String after, Sink<String, JsonNode> sink) {
+        return NounTables.read(cql).thenCompose(columns -> {
+            var table = table(
+                    noun,
+                    columns.stream()
+                            .filter(column -> column.noun().equals(noun))
+                            .toList());
+            return new NounQuery(cql, table, Filter.EVERY, table.all(), Long.MAX_VALUE)
+                    .rows(
+                            after,
+                            sink.most(),
+                            row -> sink.add(
+                                    row.id(),
+                                    Objects.requireNonNull(row.entity().state())));
+        });
     }
 
     private static NounTable table(String noun, List<NounTables.Column> columns) {

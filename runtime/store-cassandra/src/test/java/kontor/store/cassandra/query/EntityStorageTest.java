@@ -96,19 +96,18 @@ final class EntityStorageTest {
         var second = StoreFixtures.noun(name, Second.class);
         var nouns = open(second);
         assertThat(nouns.stale()).containsExactly(name);
-        var reads = new EntityReads(cql, nouns);
         write(nouns, created(second, "b", "{'id':'b','worth':2.50,'more':'x'}"));
-        assertThat(await(reads.ids(name, where(second, "{'worth':2.5}"), null, 10)))
+        assertThat(await(new RowScans(cql, nouns).ids(name, where(second, "{'worth':2.5}"), null, 10)))
                 .containsExactly("b");
         assertThat(await(Keyspace.rebuild(cql, nouns, name))).isEqualTo(2);
         assertThat(nouns.stale()).isEmpty();
         assertThat(IndexFilter.of(nouns.get(name), where(second, "{'worth':2.5}"))
                         .isFullScan())
                 .isFalse();
-        assertThat(await(reads.ids(name, where(second, "{'worth':2.5}"), null, 10)))
+        assertThat(await(new RowScans(cql, nouns).ids(name, where(second, "{'worth':2.5}"), null, 10)))
                 .containsExactly("b");
         // A text does not fit a decimal column, so it is omitted.
-        assertThat(await(reads.ids(name, where(second, "{'worth':null}"), null, 10)))
+        assertThat(await(new RowScans(cql, nouns).ids(name, where(second, "{'worth':null}"), null, 10)))
                 .containsExactly("a");
         assertThat(open(second).stale()).isEmpty();
     }
@@ -121,7 +120,7 @@ final class EntityStorageTest {
         write(nouns, StoreFixtures.created("y", "{'id':'y','name':'" + text + "y'}", 1));
         var reads = new EntityReads(cql, nouns);
         assertThat(await(reads.entity("Thing", "x"))).contains(state);
-        assertThat(await(reads.ids("Thing", where(THING, "{'name':'" + text + "'}"), null, 10)))
+        assertThat(await(new RowScans(cql, nouns).ids("Thing", where(THING, "{'name':'" + text + "'}"), null, 10)))
                 .containsExactly("x");
         assertThat(await(reads.count("Thing", where(THING, "{'name':'" + text + "'}"))))
                 .isEqualTo(1);

@@ -6,29 +6,23 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import kontor.kernel.backend.Cursors;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.EntityRow;
-import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
-import kontor.sdk.words.Sort;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.EntityTable;
 import kontor.store.embedded.table.EntityTable.Head;
-import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
 import kontor.store.sql.WhereSql;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the current state of entities, their histories, and lists of their rows. */
 public final class EntityQueries {
@@ -107,36 +101,6 @@ public final class EntityQueries {
         return events;
     }
 
-    public static Page<EntityRow> rows(
-            SqlConnection db,
-            SqliteNounTable table,
-            Filter where,
-            List<Sort<?>> sort,
-            int limit,
-            @Nullable String cursor)
-            throws SQLException {
-        var after = cursor == null ? null : Cursors.place(cursor, sort.size());
-        var sql = RowQuery.keys(new SqliteDialect(db, table), where, sort, after, limit + 1);
-        var found = db.listDynamic(
-                sql.text(), row -> Map.entry(row.getLong(1), RowQuery.place(row, sort.size())), sql.values());
-        var page = PageItems.ofRows(limit);
-        for (int from = 0; from < found.size() && !page.isFull(); ) {
-            var some = found.subList(from, Math.min(found.size(), from + page.room()));
-            var rows = rows(db, table, some.stream().map(Map.Entry::getKey).toList());
-            for (var place : some) {
-                // The row exists, because both reads are in one transaction.
-                if (!page.add(Objects.requireNonNull(rows.get(place.getKey())))) {
-                    break;
-                }
-            }
-            from += some.size();
-        }
-        int size = page.items().size();
-        return new Page<>(
-                page.items(),
-                page.isFull() && size > 0 ? Cursors.of(found.get(size - 1).getValue()) : null);
-    }
-
     /** Returns rows by their numbers. Missing and deleted rows are omitted. */
     public static Map<Long, EntityRow> rows(SqlConnection db, SqliteNounTable table, List<Long> numbers)
             throws SQLException {
@@ -146,13 +110,6 @@ public final class EntityQueries {
                 row -> rows.put(row.getLong(1), table.row(row)),
                 Json.text(Json.of(numbers)));
         return rows;
-    }
-
-    public static List<String> ids(
-            SqlConnection db, SqliteNounTable table, Filter where, @Nullable String after, int limit)
-            throws SQLException {
-        var sql = RowQuery.ids(new SqliteDialect(db, table), where, after, limit);
-        return db.listDynamic(sql.text(), row -> row.getString(1), sql.values());
     }
 
     public static long count(SqlConnection db, SqliteNounTable table, Filter where) throws SQLException {

@@ -7,25 +7,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.Sink;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
-import kontor.kernel.model.Sizes;
-import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a noun's rows by the store's own list of columns, without the noun's Java record. */
-public final class RawRows {
-    private static final int PAGE = 1_000;
+final class RawRows {
     private static final Pattern TIME = Pattern.compile("[T:]|\\d-");
 
     private RawRows() {}
 
-    public static Page<JsonNode> page(SqlConnection db, String noun, @Nullable String after) throws SQLException {
+    static void scan(SqlConnection db, String noun, @Nullable String after, Sink<String, JsonNode> sink)
+            throws SQLException {
         var relation = db.first("SELECT relation FROM k_noun WHERE name = ?", row -> row.getString(1), noun)
                 .orElseThrow(() -> new KontorException(Code.NOUN_NOT_IN_STORE, "the store has no noun '" + noun + "'"));
         var columns = db.list(
@@ -40,10 +39,9 @@ public final class RawRows {
         var select = "SELECT id"
                 + columns.stream().map(column -> ", " + column.quoted()).collect(Collectors.joining()) + " FROM "
                 + NounColumn.quoted(relation) + " WHERE id > ? AND _deleted = 0 ORDER BY id LIMIT ?";
-        var page = new PageItems<JsonNode>(PAGE, Sizes::of);
-        db.list(select, row -> !page.isFull() && page.add(state(columns, row)), after == null ? "" : after, PAGE + 1);
-        return new Page<>(
-                page.items(), page.isFull() ? page.items().getLast().get("id").asText() : null);
+        db.readWhile(
+                new Sql(select, List.of(after == null ? "" : after, sink.most())),
+                row -> sink.add(row.getString(1), state(columns, row)));
     }
 
     private static JsonNode state(List<NounColumn> columns, ResultSet row) throws SQLException {

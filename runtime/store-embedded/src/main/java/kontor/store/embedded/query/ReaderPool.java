@@ -69,6 +69,12 @@ public final class ReaderPool {
         T run(SqlConnection db) throws SQLException;
     }
 
+    /** A read that passes its results on by itself. */
+    @FunctionalInterface
+    interface Scan {
+        void run(SqlConnection db) throws SQLException;
+    }
+
     public int waiting() {
         return threads.getQueue().size();
     }
@@ -91,6 +97,15 @@ public final class ReaderPool {
     /** Like {@link #read}, but all statements see the same snapshot of the database. */
     public <T> CompletableFuture<T> readInTransaction(Query<T> query) {
         return submit(query, true, true);
+    }
+
+    /** Like {@link #read} or {@link #readInTransaction}, for a scan. */
+    CompletableFuture<Void> scan(boolean transactional, Scan scan) {
+        Query<Boolean> query = db -> {
+            scan.run(db);
+            return true;
+        };
+        return submit(query, transactional, true).thenAccept(_ -> {});
     }
 
     private <T> CompletableFuture<T> submit(Query<T> query, boolean transactional, boolean waits) {

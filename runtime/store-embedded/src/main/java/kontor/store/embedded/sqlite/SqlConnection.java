@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.ProgressHandler;
@@ -120,23 +121,17 @@ public final class SqlConnection implements AutoCloseable {
         return list(dynamic(sql), reader, values.toArray());
     }
 
-    /** Accepts values one at a time. */
-    @FunctionalInterface
-    public interface RowSink<T> {
-        /** Returns whether to continue. */
-        boolean add(T value);
-    }
-
-    /** Reads the rows of a dynamic query for as long as the sink accepts them. */
-    public <T> void readWhile(String sql, RowReader<T> reader, RowSink<T> sink, List<? extends @Nullable Object> values)
-            throws SQLException {
-        var statement = dynamic(sql);
-        bind(statement, values.toArray());
+    /** Passes the rows of a dynamic query to a taker for as long as it returns true, and returns how often it did. */
+    public int readWhile(Sql sql, RowReader<Boolean> taker) throws SQLException {
+        var statement = dynamic(sql.text());
+        bind(statement, sql.values().toArray());
+        int taken = 0;
         try (var rows = statement.executeQuery()) {
-            while (rows.next() && sink.add(reader.read(rows))) {
-                // The condition reads.
+            while (rows.next() && taker.read(rows)) {
+                taken++;
             }
         }
+        return taken;
     }
 
     @FunctionalInterface

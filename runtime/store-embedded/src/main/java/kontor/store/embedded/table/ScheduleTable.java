@@ -1,14 +1,24 @@
 package kontor.store.embedded.table;
 
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 
 /** Reads and writes a schedule's row and the rows of its last ticks. */
-final class ScheduleTable {
+public final class ScheduleTable {
     private ScheduleTable() {}
+
+    public static Map<String, StoredSchedule> all(SqlConnection db) throws SQLException {
+        var all = new HashMap<String, StoredSchedule>();
+        for (var rule : db.list("SELECT rule FROM k_schedule", row -> row.getString(1))) {
+            all.put(rule, read(db, rule));
+        }
+        return all;
+    }
 
     static StoredSchedule read(SqlConnection db, String rule) throws SQLException {
         var ticks = db.list(

@@ -8,26 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.backend.Sink;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
-import kontor.kernel.model.Sizes;
-import kontor.kernel.port.PageItems;
-import kontor.kernel.port.Store.Counted;
-import kontor.kernel.port.Store.Page;
-import kontor.kernel.port.Store.RunWithSteps;
-import kontor.kernel.port.Store.ScheduleRow;
-import kontor.kernel.port.Store.Tick;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.store.cassandra.cql.Batches;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Slice;
 import kontor.store.cassandra.shard.MessagePlans.Location;
@@ -38,7 +37,6 @@ import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.SlotKind;
 import kontor.store.cassandra.shard.StoredRun;
 import kontor.store.cassandra.shard.WaitPlans;
-import kontor.store.cassandra.shard.read.ListCursors.Before;
 import org.jspecify.annotations.Nullable;
 
 /** Reads runs and schedules, on any node. */
@@ -49,9 +47,10 @@ public final class RunReads {
     private static final String OLDER =
             "SELECT position, n, run FROM " + ShardTables.RUNS + " WHERE bucket = ? AND slot = ?";
     private static final String FILTERED = " LIMIT ? ALLOW FILTERING";
-    private static final Comparator<Candidate> NEWEST_FIRST = Comparator.comparingLong(Candidate::position)
-            .thenComparingInt(Candidate::n)
-            .reversed();
+    private static final Comparator<Mark> OLDEST_FIRST =
+            Comparator.comparingLong(Mark::position).thenComparingInt(Mark::n);
+    private static final Comparator<Candidate> NEWEST_FIRST =
+            Comparator.comparing(Candidate::mark, OLDEST_FIRST.reversed());
 
     private final Cql cql;
     private final int shards;
@@ -60,14 +59,7 @@ public final class RunReads {
     private final CoalescedQuery<List<Row>> runCounts = new CoalescedQuery<>(() -> ofKind(SlotKind.OPEN));
 
     /** A run that a list names. Its state may have changed since. */
-    private record Candidate(long position, int n, String run) {
-        boolean isBefore(Before before) {
-            return position < before.position() || position == before.position() && n < before.n();
-        }
-    }
-
-    /** A run and its place in the list. */
-    private record ListItem(Candidate at, RunRecord run) {}
+    private record Candidate(Mark mark, String run) {}
 
     /** A stored run with its steps and its message. */
     record RunDetails(
@@ -87,14 +79,6 @@ public final class RunReads {
     }
 
     // --- single runs
-
-    public CompletionStage<Optional<RunWithSteps>> run(String id) {
-        return details(id)
-                .thenApply(found -> found.map(details -> new RunWithSteps(
-                        details.stored().run(),
-                        details.steps(),
-                        details.message() == null ? null : details.message().cause())));
-    }
 
     /** Reads a run with its steps up to an index. The run's own row precedes them. */
     public CompletionStage<Optional<ActiveRun>> parked(String id, int lastStep) {
@@ -126,11 +110,16 @@ public final class RunReads {
         });
     }
 
-    public CompletionStage<Optional<EachState>> openEach(String id) {
+    private CompletionStage<Optional<RunRecord>> stored(String id) {
         return cql.first(StoredRun.BY_ID, id)
-                .thenCompose(row -> row.isEmpty()
+                .thenApply(row -> row.map(found -> StoredRun.of(found).run()));
+    }
+
+    public CompletionStage<Optional<EachState>> openEach(String id) {
+        return stored(id)
+                .thenCompose(run -> run.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : ShardSlices.own(cql, StoredRun.of(row.get()).run().shard(), SlotKind.EACH)
+                        : ShardSlices.own(cql, run.get().shard(), SlotKind.EACH)
                                 .thenApply(rows -> rows.stream()
                                         .filter(each -> WaitPlans.run(ShardTables.string(each, "name"))
                                                 .equals(id))
@@ -140,52 +129,36 @@ public final class RunReads {
 
     // --- lists
 
-    public CompletionStage<Page<RunRecord>> runs(
-            @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        var page = new PageItems<ListItem>(limit, one -> Sizes.of(one.run().result()));
-        return ListCursors.of(cursor)
-                .thenCompose(before -> state == RunState.RUNNING
-                        ? running()
-                                .thenCompose(all -> running(
-                                        all.stream()
-                                                .filter(one -> one.isBefore(before))
-                                                .toList(),
-                                        rule,
-                                        page))
-                        : older(state, rule, before, page))
-                .thenApply(_ -> {
-                    var items = page.items();
-                    var next = page.isFull() && !items.isEmpty()
-                            ? ListCursors.of(
-                                    items.getLast().at().position(),
-                                    items.getLast().at().n())
-                            : null;
-                    return new Page<>(items.stream().map(ListItem::run).toList(), next);
-                });
+    public CompletionStage<Void> scan(
+            @Nullable RunState state, @Nullable String rule, Mark before, Sink<Mark, RunRecord> sink) {
+        if (state == RunState.RUNNING) {
+            return running(before)
+                    .thenCompose(all -> pass(all, state, rule, sink))
+                    .thenAccept(_ -> {});
+        }
+        int size = Math.max(MIN_PAGE, sink.room());
+        return older(state, rule, before, size)
+                .thenCompose(read -> pass(read, state, rule, sink)
+                        .thenCompose(more -> more && read.size() == size
+                                ? scan(state, rule, read.getLast().mark(), sink)
+                                : CompletableFuture.completedStage(null)));
     }
 
     // Each running run is in its shard's memory, and has a row in k_shard.
-    private CompletionStage<List<Candidate>> running() {
+    private CompletionStage<List<Candidate>> running(Mark before) {
         return ofKind(SlotKind.RUN)
                 .thenApply(rows -> rows.stream()
                         .filter(row -> row.getLong("m") % 2 == 0)
                         .map(row -> new Candidate(
-                                row.getLong("n"), (int) (row.getLong("m") / 2), ShardTables.string(row, "name")))
+                                new Mark(row.getLong("n"), (int) (row.getLong("m") / 2)),
+                                ShardTables.string(row, "name")))
+                        .filter(one -> OLDEST_FIRST.compare(one.mark(), before) < 0)
                         .sorted(NEWEST_FIRST)
                         .toList());
     }
 
-    private CompletionStage<Void> running(List<Candidate> all, @Nullable String rule, PageItems<ListItem> page) {
-        var some = all.subList(0, Math.min(all.size(), Math.max(MIN_PAGE, page.room())));
-        return addMatching(some, RunState.RUNNING, rule, page)
-                .thenCompose(_ -> some.size() == all.size() || page.isFull()
-                        ? CompletableFuture.completedStage(null)
-                        : running(all.subList(some.size(), all.size()), rule, page));
-    }
-
-    private CompletionStage<Void> older(
-            @Nullable RunState state, @Nullable String rule, Before before, PageItems<ListItem> page) {
-        int pageSize = Math.max(MIN_PAGE, page.room());
+    private CompletionStage<List<Candidate>> older(
+            @Nullable RunState state, @Nullable String rule, Mark before, int limit) {
         var indexedState = state != null && StoredRun.isIndexed(state) ? state.word() : null;
         var search = new BucketedLists.Search<>(
                 indexedState != null
@@ -195,23 +168,14 @@ public final class RunReads {
                 0,
                 Position.bucket(before.position()),
                 (partition, max) -> listed(partition, before, indexedState, rule, max),
-                row -> new Candidate(row.getLong("position"), row.getInt("n"), ShardTables.string(row, "run")),
+                row -> new Candidate(
+                        new Mark(row.getLong("position"), row.getInt("n")), ShardTables.string(row, "run")),
                 NEWEST_FIRST);
-        return lists.read(search, pageSize)
-                .thenCompose(read -> addMatching(read, state, rule, page)
-                        .thenCompose(_ -> read.size() < pageSize || page.isFull()
-                                ? CompletableFuture.completedStage(null)
-                                : older(
-                                        state,
-                                        rule,
-                                        new Before(
-                                                read.getLast().position(),
-                                                read.getLast().n()),
-                                        page)));
+        return lists.read(search, limit);
     }
 
     private CompletionStage<List<Row>> listed(
-            ShardTables.Partition partition, Before before, @Nullable String state, @Nullable String rule, int max) {
+            ShardTables.Partition partition, Mark before, @Nullable String state, @Nullable String rule, int max) {
         var values = new ArrayList<Object>(List.of(partition.bucket(), partition.slot()));
         if (state != null) {
             values.add(state);
@@ -234,19 +198,16 @@ public final class RunReads {
                                 Stream.concat(same.stream(), rest.stream()).toList()));
     }
 
-    // A list can be stale, so the run's own row decides what its state is.
-    private CompletionStage<Void> addMatching(
-            List<Candidate> some, @Nullable RunState state, @Nullable String rule, PageItems<ListItem> page) {
-        return Parallel.all(some, one -> cql.first(StoredRun.BY_ID, one.run())).thenAccept(rows -> {
-            for (int i = 0; i < rows.size() && !page.isFull(); i++) {
-                var at = some.get(i);
-                rows.get(i)
-                        .map(row -> StoredRun.of(row).run())
-                        .filter(run -> (state == null || run.state() == state)
-                                && (rule == null || run.rule().equals(rule)))
-                        .ifPresent(run -> page.add(new ListItem(at, run)));
-            }
-        });
+    // Returns whether the sink takes more. A list can be stale, so the run's own row decides what its state is.
+    private CompletionStage<Boolean> pass(
+            List<Candidate> read, @Nullable RunState state, @Nullable String rule, Sink<Mark, RunRecord> sink) {
+        Predicate<RunRecord> wanted = run -> (state == null || run.state() == state)
+                && (rule == null || run.rule().equals(rule));
+        return Batches.fetch(
+                read,
+                () -> Math.max(MIN_PAGE, sink.room()),
+                some -> Parallel.all(some, one -> stored(one.run()).thenApply(found -> found.filter(wanted))),
+                (Candidate one, RunRecord run) -> sink.add(one.mark(), run));
     }
 
     // --- across all shards
@@ -270,44 +231,29 @@ public final class RunReads {
     }
 
     /** Returns the number of runs in a state, from the counts that the shards' owners store. */
-    public CompletionStage<Counted> count(RunState state, @Nullable String rule, int max) {
-        return runCounts.get().thenApply(rows -> {
-            long all = rows.stream()
-                    .filter(row -> rule == null || rule.equals(row.getString("name")))
-                    .mapToLong(
-                            row -> RunCounts.of(ShardTables.bytes(row, "body")).in(state))
-                    .sum();
-            return new Counted((int) Math.min(max, all), all > max);
+    public CompletionStage<Long> count(RunState state, @Nullable String rule) {
+        return runCounts
+                .get()
+                .thenApply(rows -> rows.stream()
+                        .filter(row -> rule == null || rule.equals(row.getString("name")))
+                        .mapToLong(row ->
+                                RunCounts.of(ShardTables.bytes(row, "body")).in(state))
+                        .sum());
+    }
+
+    public CompletionStage<Map<String, StoredSchedule>> schedules() {
+        return ofKind(SlotKind.SCHEDULE).thenApply(rows -> {
+            var all = new HashMap<String, StoredSchedule>();
+            rows.forEach(row -> all.put(
+                    ShardTables.string(row, "name"), Wire.read(ShardTables.bytes(row, "body"), StoredSchedule.class)));
+            return all;
         });
     }
 
-    public CompletionStage<List<ScheduleRow>> schedules() {
-        return ofKind(SlotKind.SCHEDULE)
-                .thenCompose(rows -> Parallel.all(
-                        rows,
-                        row -> schedule(
-                                ShardTables.string(row, "name"),
-                                Wire.read(ShardTables.bytes(row, "body"), StoredSchedule.class))))
-                .thenApply(all -> all.stream()
-                        .sorted(Comparator.comparing(ScheduleRow::rule))
-                        .toList());
-    }
-
-    private CompletionStage<ScheduleRow> schedule(String rule, StoredSchedule schedule) {
-        return Parallel.all(
-                        schedule.ticks(),
-                        tick -> state(tick.run())
-                                .thenApply(state -> new Tick(tick.tick(), tick.run(), state.orElse(null))))
-                .thenApply(ticks ->
-                        new ScheduleRow(rule, schedule.paused(), ticks, schedule.skipped(), schedule.changes()));
-    }
-
-    /** Returns the state of a run, or empty if there is no such run. */
-    CompletionStage<Optional<RunState>> state(@Nullable String run) {
-        return run == null
-                ? CompletableFuture.completedStage(Optional.empty())
-                : cql.first(StoredRun.BY_ID, run)
-                        .thenApply(row ->
-                                row.map(found -> StoredRun.of(found).run().state()));
+    public CompletionStage<Map<String, RunState>> states(Set<String> runs) {
+        return Parallel.all(runs, this::stored)
+                .thenApply(found -> found.stream()
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.toMap(RunRecord::id, RunRecord::state)));
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.backend.OldMessages;
@@ -168,14 +169,10 @@ public final class ShardReads implements ShardRows {
     }
 
     private CompletionStage<Map<String, RunState>> ticked(List<Slot> slots) {
-        var states = new ConcurrentHashMap<String, RunState>();
-        var ids = slots.stream()
+        return runs.states(slots.stream()
                 .map(slot -> slot instanceof Slot.Schedule(var _, var schedule) ? schedule.run() : null)
                 .filter(Objects::nonNull)
-                .toList();
-        return Parallel.all(
-                        ids, id -> runs.state(id).thenAccept(found -> found.ifPresent(state -> states.put(id, state))))
-                .thenApply(_ -> states);
+                .collect(Collectors.toSet()));
     }
 
     @Override
