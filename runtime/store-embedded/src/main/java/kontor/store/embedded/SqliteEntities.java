@@ -71,7 +71,7 @@ final class SqliteEntities implements EntityRows {
 
     // The caller continues on another thread than the writer's, which must not wait for a terminal or a log.
     private CompletionStage<Void> writeUnlogged(TableChange change) {
-        return writer.submitUnlogged(change).thenRunAsync(() -> {});
+        return writer.submitUnlogged(change).thenRunAsync(() -> {}, Thread::startVirtualThread);
     }
 
     // --- tables
