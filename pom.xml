@@ -124,6 +124,7 @@
     <typesafe-config.version>1.4.9</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
     <wiremock.version>3.13.2</wiremock.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <playwright.version>1.62.0</playwright.version>
   </properties>
 
@@ -580,6 +581,11 @@
         <groupId>org.wiremock</groupId>
         <artifactId>wiremock-standalone</artifactId>
         <version>${wiremock.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.networknt</groupId>
+        <artifactId>json-schema-validator</artifactId>
+        <version>${json-schema-validator.version}</version>
       </dependency>
       <dependency>
         <groupId>com.microsoft.playwright</groupId>

@@ -206,6 +206,12 @@
           <artifactId>h2</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Checks replies against the OpenAPI document. -->
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Drives Debian's chromium through the console's pages. -->
         <dependency>
           <groupId>com.microsoft.playwright</groupId>

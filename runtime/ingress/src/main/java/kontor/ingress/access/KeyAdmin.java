@@ -3,18 +3,24 @@ package kontor.ingress.access;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.KeyBodies.Changes;
+import kontor.ingress.bodies.KeyBodies.Key;
+import kontor.ingress.bodies.KeyBodies.KeyList;
+import kontor.ingress.bodies.KeyBodies.Validity;
+import kontor.ingress.bodies.OperationView;
 import kontor.kernel.access.KeyRing;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Roles;
 import kontor.kernel.access.StoredKey;
 import kontor.kernel.access.StoredKey.Change;
 import kontor.kernel.message.Wire;
-import kontor.kernel.model.Json;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -64,7 +70,7 @@ public final class KeyAdmin {
             var next = bounded(before.add(name, given, Keys.hash(secret), expiresAt, change));
             return administers ? next.close() : next;
         });
-        return view(ring, name).put("key", secret);
+        return view(ring, name, secret);
     }
 
     private static KeyRing bounded(KeyRing ring) {
@@ -85,8 +91,7 @@ public final class KeyAdmin {
         refuseOnlyConfigured(name);
         var secret = Keys.newSecret();
         var change = new Change("rotate", by, keys.now());
-        return view(keys.change(ring -> ring.rotate(name, Keys.hash(secret), grace, change)), name)
-                .put("key", secret);
+        return view(keys.change(ring -> ring.rotate(name, Keys.hash(secret), grace, change)), name, secret);
     }
 
     /** Revokes a key, or signs a person out everywhere. */
@@ -96,7 +101,9 @@ public final class KeyAdmin {
             refuseOnlyConfigured(name);
         }
         var ring = keys.change(before -> before.revoke(name, change));
-        return ring.key(name) == null ? item(name, "person", "revoked", List.of()) : view(ring, name);
+        return ring.key(name) == null
+                ? Bodies.tree(Key.of(name, "person", "revoked", List.of(), null))
+                : view(ring, name, null);
     }
 
     // A stored key whose name was configured later can still be revoked.
@@ -118,48 +125,33 @@ public final class KeyAdmin {
     /** Lists all configured keys, stored keys and signed-in people, without secrets or hashes. */
     public ObjectNode list() {
         var ring = keys.newest();
-        var list = Json.object();
-        var items = list.putArray("items");
-        configured.stream().sorted().forEach(name -> items.add(item(name, "configured", "active", List.of("admin"))));
-        ring.keys().stream().sorted(Comparator.comparing(StoredKey::name)).forEach(key -> items.add(view(key)));
+        var items = new ArrayList<Key>();
+        configured.stream()
+                .sorted()
+                .forEach(name -> items.add(Key.of(name, "configured", "active", List.of("admin"), null)));
+        ring.keys().stream().sorted(Comparator.comparing(StoredKey::name)).forEach(key -> items.add(view(key, null)));
         var people = new TreeMap<String, KeyRing.Session>();
         ring.sessions().stream()
                 .filter(session -> session.expiresAt().isAfter(keys.now()))
                 .forEach(session -> people.put(session.name(), session));
-        people.forEach((name, session) -> items.add(item(name, "person", "active", session.roles())
-                .put("createdAt", TimeText.of(session.startedAt()))
-                .put("expiresAt", TimeText.of(session.expiresAt()))));
-        return list.putNull("cursor");
+        people.forEach((name, session) -> {
+            var validity = new Validity(TimeText.of(session.startedAt()), TimeText.of(session.expiresAt()));
+            items.add(Key.of(name, "person", "active", session.roles(), validity));
+        });
+        return Bodies.tree(new KeyList(items, null));
     }
 
-    private ObjectNode view(KeyRing ring, String name) {
-        return view(Objects.requireNonNull(ring.key(name)));
+    private ObjectNode view(KeyRing ring, String name, @Nullable String secret) {
+        return Bodies.tree(view(Objects.requireNonNull(ring.key(name)), secret));
     }
 
-    private ObjectNode view(StoredKey key) {
+    private Key view(StoredKey key, @Nullable String secret) {
         var now = keys.now();
         var grace = key.secrets().isEmpty() ? null : key.secrets().getFirst().until();
-        var view = item(key.name(), "key", key.state(now), key.roles())
-                .put("createdAt", time(key.changes().getFirst().at()))
-                .put("expiresAt", time(key.expiresAt()))
-                .put("graceUntil", grace == null || !grace.isAfter(now) ? null : time(grace));
-        var operations = view.putArray("operations");
-        key.changes()
-                .forEach(one -> operations
-                        .addObject()
-                        .put("operation", one.operation())
-                        .put("by", one.by())
-                        .put("at", time(one.at())));
-        return view;
-    }
-
-    private static ObjectNode item(String name, String kind, String state, List<String> roles) {
-        var item = Json.object().put("name", name).put("kind", kind).put("state", state);
-        roles.forEach(item.putArray("roles")::add);
-        return item;
-    }
-
-    private static @Nullable String time(@Nullable Instant instant) {
-        return instant == null ? null : TimeText.of(instant);
+        var validity = new Validity(TimeText.of(key.changes().getFirst().at()), Bodies.time(key.expiresAt()));
+        var operations = key.changes().stream().map(one -> OperationView.of(one.operation(), one.by(), one.at()));
+        var changes =
+                new Changes(grace == null || !grace.isAfter(now) ? null : TimeText.of(grace), operations.toList());
+        return new Key(key.name(), "key", key.state(now), key.roles(), validity, changes, secret, null);
     }
 }

@@ -1,13 +1,14 @@
 package kontor.ingress.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.Omitted;
+import kontor.ingress.bodies.Schema;
 import kontor.kernel.message.Refusal;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.Problem;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -45,6 +46,17 @@ public final class Problems {
             Map.entry(504, "No answer in time"),
             Map.entry(505, "HTTP version not supported"));
 
+    /** The body of a problem; {@code version} is the last one of a deleted entity. RFC 9457 makes the type optional. */
+    @Schema(name = "Problem", required = true)
+    public record Body(
+            @Omitted String type,
+            String title,
+            int status,
+            String detail,
+            String code,
+            @Omitted @Nullable List<Problem> errors,
+            @Omitted @Nullable Long version) {}
+
     private Problems() {}
 
     /** Returns the HTTP status of a code. */
@@ -69,7 +81,7 @@ public final class Problems {
 
     private static Reply of(KontorException known) {
         var problems = known instanceof Refusal refusal ? refusal.problems() : List.<Problem>of();
-        return of(status(known.code()), known.code(), known.getMessage(), problems);
+        return of(status(known.code()), known.code(), String.valueOf(known.getMessage()), problems);
     }
 
     public static Reply of(Code code, String detail) {
@@ -89,32 +101,24 @@ public final class Problems {
         return of(Code.REFUSED_BY_RULE.is(code) ? 409 : status(code), code, detail, List.of());
     }
 
-    public static Reply of(int status, String code, @Nullable String detail, List<Problem> problems) {
-        return of(status, body(status, code, detail, problems));
+    public static Reply of(int status, String code, String detail, List<Problem> problems) {
+        return of(status, code, detail, problems, null);
     }
 
-    public static Reply of(int status, ObjectNode body) {
-        var reply = Reply.of(status, TYPE, Json.bytes(body));
+    /** Returns the problem for an entity that was deleted in this version. */
+    public static Reply ofDeleted(String detail, long version) {
+        return of(410, Code.ENTITY_DELETED.id(), detail, List.of(), version);
+    }
+
+    private static Reply of(int status, String code, String detail, List<Problem> problems, @Nullable Long version) {
+        var title = TITLES.getOrDefault(status, "Refused");
+        var errors = problems.isEmpty() ? null : problems;
+        var body = new Body("urn:kontor:error:" + code, title, status, detail, code, errors, version);
+        var reply = Reply.of(status, TYPE, Bodies.bytes(body));
         return switch (status) {
             case 401 -> reply.with(HeaderNames.WWW_AUTHENTICATE, "Bearer realm=\"kontor\"");
             case 429, 503 -> reply.with(HeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
             default -> reply;
         };
-    }
-
-    /** Returns the JSON body of a problem. */
-    public static ObjectNode body(int status, String code, @Nullable String detail, List<Problem> problems) {
-        var body = Json.object()
-                .put("type", "urn:kontor:error:" + code)
-                .put("title", TITLES.getOrDefault(status, "Refused"))
-                .put("status", status)
-                .put("detail", detail)
-                .put("code", code);
-        if (!problems.isEmpty()) {
-            var errors = body.putArray("errors");
-            problems.forEach(problem ->
-                    errors.addObject().put("pointer", problem.pointer()).put("detail", problem.detail()));
-        }
-        return body;
     }
 }

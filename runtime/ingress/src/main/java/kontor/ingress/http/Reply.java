@@ -1,6 +1,5 @@
 package kontor.ingress.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import java.io.IOException;
@@ -8,7 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.kernel.model.Json;
+import kontor.ingress.bodies.Bodies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +43,9 @@ public record Reply(int status, List<Field> headers, Content content) {
         return new Reply(status, List.of(), new Content.Buffered(new byte[0]));
     }
 
-    public static Reply json(int status, JsonNode body) {
-        return of(status, JSON, Json.bytes(body));
+    /** Returns a reply with a record, a tree or a list of them. */
+    public static Reply json(int status, Object body) {
+        return of(status, JSON, Bodies.bytes(body));
     }
 
     public static Reply text(int status, String type, String text) {

@@ -38,16 +38,16 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
      *
      * @param summary one line
      * @param parameters the keys of its query parameters and headers, each a known {@link Parameter}
-     * @param body the schema of the request body; null if it has none
+     * @param body the type of the request body, with a {@link kontor.ingress.bodies.Schema}; null if it has none
      * @param status the status on success
-     * @param response the schema of the response; null if it is not JSON
+     * @param response the type of the response; null if it is not JSON
      */
     public record Doc(
             String summary,
             List<String> parameters,
-            @Nullable String body,
+            @Nullable Class<?> body,
             int status,
-            @Nullable String response) {}
+            @Nullable Class<?> response) {}
 
     /** First path segments that accept any query: probes and browsers add one, and a business's API has its own. */
     private static final Set<String> ANY_QUERY =
@@ -64,7 +64,7 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
         }
     }
 
-    public static Route get(String pattern, String summary, String response, Handler handler, String... parameters) {
+    public static Route get(String pattern, String summary, Class<?> response, Handler handler, String... parameters) {
         return of("GET", pattern, new Doc(summary, List.of(parameters), null, 200, response), handler);
     }
 

@@ -2,6 +2,8 @@ package kontor.ingress.mcp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import kontor.ingress.bodies.Omitted;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Reply;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -22,6 +24,26 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
     static final int INVALID_PARAMS = -32602;
     static final int HEADER_MISMATCH = -32020;
     static final int UNSUPPORTED_VERSION = -32022;
+
+    private static final String VERSION = "2.0";
+    static final String IS_VERSION = "'const':'" + VERSION + "'";
+    static final String IS_ID = "'type':['string','integer']";
+
+    @Schema(name = "JsonRpc", required = true)
+    record Request(
+            @Schema(with = IS_VERSION) String jsonrpc,
+            @Schema(with = IS_ID) @Omitted @Nullable JsonNode id,
+            String method,
+            @Omitted @Nullable ObjectNode params) {}
+
+    @Schema(name = "JsonRpcAnswer")
+    record Answer(
+            @Schema(with = IS_VERSION) String jsonrpc,
+            @Schema(with = IS_ID) @Omitted @Nullable JsonNode id,
+            @Omitted @Nullable ObjectNode result,
+            @Omitted @Nullable Failure error) {}
+
+    record Failure(int code, String message, ObjectNode data) {}
 
     /** A JSON-RPC error, with the HTTP status to send it with. */
     static final class RpcException extends KontorException {
@@ -49,15 +71,8 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
 
         /** Returns the error response; {@code id} is null if the request's id could not be read. */
         Reply reply(@Nullable JsonNode id) {
-            var answer = Json.object().put("jsonrpc", "2.0");
-            if (id != null) {
-                answer.set("id", id);
-            }
-            answer.putObject("error")
-                    .put("code", error)
-                    .put("message", code() + ": " + getMessage())
-                    .set("data", data);
-            return Reply.json(status, answer);
+            var failure = new Failure(error, code() + ": " + getMessage(), data);
+            return Reply.json(status, new Answer(VERSION, id, null, failure));
         }
     }
 
@@ -66,7 +81,7 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
         if (!(parsed(body) instanceof ObjectNode message)) {
             throw invalid("expected one JSON-RPC message, an object; batches are not accepted");
         }
-        if (!message.path("jsonrpc").asText().equals("2.0")) {
+        if (!message.path("jsonrpc").asText().equals(VERSION)) {
             throw invalid("expected \"jsonrpc\": \"2.0\"");
         }
         if (!message.has("method") && (message.has("result") || message.has("error"))) {
@@ -105,9 +120,6 @@ record JsonRpc(String method, ObjectNode params, @Nullable JsonNode id) {
 
     /** Returns the response to this request. */
     Reply answer(ObjectNode result) {
-        var answer = Json.object().put("jsonrpc", "2.0");
-        answer.set("id", id);
-        answer.set("result", result);
-        return Reply.json(200, answer);
+        return Reply.json(200, new Answer(VERSION, id, result, null));
     }
 }

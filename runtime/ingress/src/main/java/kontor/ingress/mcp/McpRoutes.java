@@ -54,9 +54,9 @@ public final class McpRoutes {
         var doc = new Route.Doc(
                 "The businesses as tools of the Model Context Protocol",
                 List.of("mcp:business", "mcp:noun", "Mcp-Protocol-Version", "Mcp-Method", "Mcp-Name"),
-                "JsonRpc",
+                JsonRpc.Request.class,
                 200,
-                "JsonRpcAnswer");
+                JsonRpc.Answer.class);
         return List.of(Route.of("POST", "/mcp", doc, this::post).needs(RequiredAccess.ANY_CALLER));
     }
 

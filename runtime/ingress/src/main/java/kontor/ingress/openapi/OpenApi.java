@@ -1,9 +1,14 @@
 package kontor.ingress.openapi;
 
+import static kontor.ingress.bodies.Schema.NOUN;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.ModelBodies.CloudEvent;
+import kontor.ingress.bodies.ModelBodies.Event;
 import kontor.ingress.http.MediaType;
 import kontor.ingress.http.Parameter;
 import kontor.ingress.http.Problems;
@@ -18,7 +23,6 @@ import kontor.kernel.model.NounModel;
 /** Builds the OpenAPI 3.1 document: every route, with the business's own nouns and verbs. */
 final class OpenApi {
     private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch");
-    private static final String NOUN = "{noun}";
     private static final String REST = "...}";
 
     private final Model model;
@@ -49,7 +53,7 @@ final class OpenApi {
             }
         }
         var components = document.putObject("components");
-        components.set("schemas", new OpenApiSchemas(model, rights).all());
+        components.set("schemas", new OpenApiSchemas(model, rights).all(routes));
         components
                 .putObject("securitySchemes")
                 .putObject("key")
@@ -128,13 +132,13 @@ final class OpenApi {
         return all;
     }
 
-    private static ObjectNode body(String name, String noun) {
+    private static ObjectNode body(Class<?> type, String noun) {
         var body = Json.object().put("required", true);
         var content = body.putObject("content");
-        content.set(Reply.JSON, schema(name, noun));
-        if (name.equals("Event")) {
-            content.set(MediaType.STRUCTURED, schema("CloudEvent", noun));
-            content.set(MediaType.BATCH, schema("CloudEvents", noun));
+        content.set(Reply.JSON, schema(type, noun));
+        if (type == Event.class) {
+            content.set(MediaType.STRUCTURED, schema(CloudEvent.class, noun));
+            content.set(MediaType.BATCH, Json.object().set("schema", Schemas.ref(OpenApiSchemas.BATCH)));
         }
         return body;
     }
@@ -150,17 +154,17 @@ final class OpenApi {
                     .putObject("200")
                     .put("description", "All runs are done")
                     .putObject("content")
-                    .set(Reply.JSON, schema("Done", noun));
+                    .set(Reply.JSON, schema(Done.class, noun));
         }
         responses
                 .putObject("default")
                 .put("description", "A problem (RFC 9457)")
                 .putObject("content")
-                .set(Problems.TYPE, schema("Problem", noun));
+                .set(Problems.TYPE, schema(Problems.Body.class, noun));
         return responses;
     }
 
-    private static ObjectNode schema(String name, String noun) {
-        return Json.object().set("schema", Schemas.ref(OpenApiSchemas.name(name, noun)));
+    private static ObjectNode schema(Class<?> type, String noun) {
+        return Json.object().set("schema", Schemas.ref(RecordSchemas.name(type, noun)));
     }
 }

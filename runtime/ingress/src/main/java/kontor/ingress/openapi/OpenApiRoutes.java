@@ -2,6 +2,7 @@ package kontor.ingress.openapi;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import kontor.ingress.bodies.Bodies.AnyObject;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
@@ -22,7 +23,7 @@ public final class OpenApiRoutes {
     }
 
     public List<Route> routes() {
-        var doc = new Route.Doc("This description", List.of(), null, 200, "AnyObject");
+        var doc = new Route.Doc("This description", List.of(), null, 200, AnyObject.class);
         return List.of(Route.of("GET", "/openapi.json", doc, this::describe).needs(RequiredAccess.ANY_CALLER));
     }
 

@@ -3,13 +3,11 @@ package kontor.ingress.routes;
 import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import kontor.ingress.http.Call;
+import kontor.kernel.access.Permission;
 import kontor.kernel.access.Requirements;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
@@ -86,7 +84,11 @@ public final class RoleFilter {
     }
 
     public boolean seesRule(String rule) {
-        return readsRule(rule) || call.rights().has(requirements.onRule(OPERATE, rule));
+        return readsRule(rule) || operates(rule);
+    }
+
+    public boolean operates(String rule) {
+        return call.rights().has(requirements.onRule(OPERATE, rule));
     }
 
     private boolean readsRule(String rule) {
@@ -104,54 +106,28 @@ public final class RoleFilter {
         call.require(requirements.onRule(OPERATE, rule));
     }
 
-    /** Removes the queue keys from a rule's gates, unless the caller may read everything that can queue there. */
-    public ArrayNode gates(RuleModel rule, ArrayNode gates) {
-        for (var gate : gates) {
-            if (gate.hasNonNull("shared") ? !call.rights().hasAll(READ) : !readsRule(rule.name())) {
-                ((ObjectNode) gate).putArray("longest");
-            }
-        }
-        return gates;
+    /** Whether the caller may read everything that can queue at a rule's gate, and so the keys of its queues. */
+    public boolean seesKeys(RuleModel rule, boolean sharedGate) {
+        return sharedGate ? call.rights().hasAll(READ) : readsRule(rule.name());
     }
 
-    /** Removes business data from a run's view if the caller may only operate the run. */
-    public ObjectNode run(RunRecord run, ObjectNode view) {
-        if (!readsRule(run.rule())) {
-            view.putNull("subject").putNull("row").putNull("result");
-            view.put("hidden", requirements.onRule(READ, run.rule()).toString());
-            if (view.path("queuedAt") instanceof ObjectNode place) {
-                place.putNull("key");
-            }
-            if (view.has("stays")) {
-                view.putNull("stays");
-            }
-            hideDetail(view);
-        } else if (Branches.hasResult(run) && !call.rights().hasAll(READ)) {
-            // Like the step that its parent has of it: it may be an entity of any noun.
-            view.putNull("result");
-        }
-        return view;
+    /** Returns the permission that the caller lacks for a run's business data; null if it has it. */
+    public @Nullable Permission missing(RunRecord run) {
+        return missing(requirements.onRule(READ, run.rule()));
     }
 
-    /** Also removes the data of each step whose noun or verb the caller may not read. */
-    public ObjectNode run(RunRecord run, List<StepRecord> steps, ObjectNode view) {
-        for (int i = 0; i < steps.size(); i++) {
-            var step = steps.get(i);
-            var needed = readsRule(run.rule())
-                    ? requirements.toRead(step, run.rule())
-                    : requirements.onRule(READ, run.rule());
-            if (!call.rights().has(needed)) {
-                var shown = (ObjectNode) view.path("steps").path(i);
-                shown.put("target", step.target().split("/", 2)[0]).put("hidden", needed.toString());
-                hideDetail(shown.putNull("request").putNull("result"));
-            }
-        }
-        return run(run, view);
+    /** Like {@link #missing(RunRecord)} for a step, whose noun or verb the caller must be allowed to read too. */
+    public @Nullable Permission missing(RunRecord run, StepRecord step) {
+        return readsRule(run.rule()) ? missing(requirements.toRead(step, run.rule())) : missing(run);
     }
 
-    private static void hideDetail(ObjectNode view) {
-        if (view.path("error") instanceof ObjectNode error) {
-            error.put("detail", "hidden; it needs " + view.path("hidden").asText());
-        }
+    private @Nullable Permission missing(Permission needed) {
+        return call.rights().has(needed) ? null : needed;
+    }
+
+    /** The result of a branch is treated like the step that its parent has of it: it may be an entity of any noun. */
+    public boolean seesResult(RunRecord run) {
+        return readsRule(run.rule())
+                && (!Branches.hasResult(run) || call.rights().hasAll(READ));
     }
 }

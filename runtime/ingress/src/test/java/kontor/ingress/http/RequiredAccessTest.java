@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kontor.ingress.access.Principal;
+import kontor.ingress.bodies.Bodies.AnyObject;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Roles;
@@ -24,7 +25,7 @@ class RequiredAccessTest {
             ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> "");
     private static final Policy POLICY = new Policy(Roles.USUAL, MODEL, _ -> List.of());
 
-    private final Route undeclared = Route.get("/db/{noun}/new", "", "", _ -> Reply.empty(204));
+    private final Route undeclared = Route.get("/db/{noun}/new", "", AnyObject.class, _ -> Reply.empty(204));
 
     private static Call callOf(String... roles) {
         var call = Calls.get("/db/Task/new");

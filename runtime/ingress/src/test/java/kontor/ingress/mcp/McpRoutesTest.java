@@ -8,6 +8,7 @@ import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.ingress.access.Principal;
+import kontor.ingress.bodies.Bodies.AnyObject;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Calls;
 import kontor.ingress.http.Reply;
@@ -36,9 +37,9 @@ class McpRoutesTest {
 
     private final List<Route> api = List.of(
             Route.of("POST", "/events", new Route.Doc("", List.of(), null, 200, null), this::event),
-            Route.get("/db/{noun}", "", "", this::answer),
-            Route.get("/db/{noun}/id/{id}", "", "", this::answer),
-            Route.get("/runs", "", "", _ -> {
+            Route.get("/db/{noun}", "", AnyObject.class, this::answer),
+            Route.get("/db/{noun}/id/{id}", "", AnyObject.class, this::answer),
+            Route.get("/runs", "", AnyObject.class, _ -> {
                 throw new IllegalStateException("a secret of the inside");
             }));
     private final Model model = ModelBuilder.build(List.of(new VocabularyIndex()), List.of(BuiltIn.class), _ -> "");

@@ -2,10 +2,12 @@ package kontor.ingress.routes.entities;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.ingress.bodies.ModelBodies.Row;
+import kontor.ingress.bodies.ModelBodies.Rows;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
@@ -13,11 +15,9 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.VerbModel;
@@ -26,11 +26,23 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** Reads under {@code /db}: nouns, rows, and one entity in its current or an earlier version. */
 public final class DbRoutes {
     private final ApiContext context;
     private final EntityVersions versions;
+
+    @Schema(name = "Nouns")
+    record Nouns(List<NounView> items, @Nullable String cursor) {}
+
+    record NounView(
+            String noun, String business, boolean builtIn, List<Field> fields, List<String> verbs, long count) {}
+
+    record Field(String name, String type, boolean indexed) {}
+
+    @Schema(name = "Count", required = true)
+    record Count(long count) {}
 
     public DbRoutes(ApiContext context, EntityVersions versions) {
         this.context = context;
@@ -39,21 +51,21 @@ public final class DbRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/db", "The nouns with their fields", "Nouns", this::nouns)
+                Route.get("/db", "The nouns with their fields", Nouns.class, this::nouns)
                         .needs(RequiredAccess.READ_SOME_NOUN),
-                Route.get("/db/{noun}", "Rows that match", "{noun}Rows", this::rows, "where", "sort", "limit", "cursor")
+                Route.get("/db/{noun}", "Rows that match", Rows.class, this::rows, "where", "sort", "limit", "cursor")
                         .needs(RequiredAccess.noun(READ)),
-                Route.get("/db/{noun}/count", "The number of matching rows", "Count", this::count, "where")
+                Route.get("/db/{noun}/count", "The number of matching rows", Count.class, this::count, "where")
                         .needs(RequiredAccess.noun(READ)),
                 Route.get(
                                 "/db/{noun}/{id}",
                                 "An entity, current or as of a version or time",
-                                "{noun}Row",
+                                Row.class,
                                 this::one,
                                 "version",
                                 "at")
                         .needs(RequiredAccess.noun(READ)),
-                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", "{noun}Row", this::one, "version", "at")
+                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", Row.class, this::one, "version", "at")
                         .needs(RequiredAccess.noun(READ)));
     }
 
@@ -66,34 +78,23 @@ public final class DbRoutes {
         var counts = nouns.stream()
                 .map(noun -> context.store().count(noun.name(), Filter.EVERY))
                 .toList();
-        var items = new ArrayList<ObjectNode>();
+        var items = new ArrayList<NounView>();
         for (var noun : nouns) {
-            items.add(noun(noun, call).put("count", Futures.await(counts.get(items.size()))));
+            items.add(noun(noun, call, Futures.await(counts.get(items.size()))));
         }
-        return Reply.json(200, Views.list(items, null, item -> item));
+        return Reply.json(200, new Nouns(items, null));
     }
 
-    private ObjectNode noun(NounModel noun, Call call) {
-        var view = Json.object()
-                .put("noun", noun.name())
-                .put("business", noun.business())
-                .put("builtIn", BuiltIns.has(noun));
-        var fields = view.putArray("fields");
-        noun.shape()
-                .fields()
-                .forEach(field -> fields.addObject()
-                        .put("name", field.name())
-                        .put("type", field.shape().word())
-                        .put("indexed", isIndexed(field)));
-        var verbs = view.putArray("verbs");
-        context.model().verbs().stream()
+    private NounView noun(NounModel noun, Call call, long count) {
+        var fields = noun.shape().fields().stream()
+                .map(field -> new Field(field.name(), field.shape().word(), isIndexed(field)));
+        var verbs = context.model().verbs().stream()
                 .filter(VerbModel::external)
                 .map(VerbModel::name)
                 .filter(name ->
                         name.startsWith(noun.name() + ".") && call.rights().knows(Scope.VERB, name))
-                .sorted()
-                .forEach(verbs::add);
-        return view;
+                .sorted();
+        return new NounView(noun.name(), noun.business(), BuiltIns.has(noun), fields.toList(), verbs.toList(), count);
     }
 
     private static boolean isIndexed(FieldShape field) {
@@ -109,8 +110,8 @@ public final class DbRoutes {
         var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
         var page = Futures.await(context.store()
                 .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
-        return Reply.json(
-                200, Views.list(page.items(), cursors.shorten(page), row -> Views.row(row.id(), row.entity())));
+        var rows = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
+        return Reply.json(200, new Rows(rows.toList(), cursors.shorten(page)));
     }
 
     // The newest version is the stored row; an older one is folded from the history.
@@ -124,7 +125,7 @@ public final class DbRoutes {
     private Reply count(Call call) {
         var noun = context.noun(call.variable("noun"));
         long count = Futures.await(context.store().count(noun.name(), where(call, noun)));
-        return Reply.json(200, Json.object().put("count", count));
+        return Reply.json(200, new Count(count));
     }
 
     /** Parses the parameter {@code where}; without it, every row matches. */
@@ -161,21 +162,17 @@ public final class DbRoutes {
         if (entity.version() == 0) {
             throw absent(noun, id, "");
         }
-        var problem = Problems.body(
-                410,
-                Code.ENTITY_DELETED.id(),
-                noun.name() + " '" + id + "' was deleted; its history and ?version remain",
-                List.of());
-        return Problems.of(410, problem.put("version", entity.version()));
+        return Problems.ofDeleted(
+                noun.name() + " '" + id + "' was deleted; its history and ?version remain", entity.version());
+    }
+
+    private static Reply row(String id, EntityState entity) {
+        return row(200, Row.of(id, entity));
     }
 
     /** Returns a row with its version as the ETag. */
-    static Reply row(String id, EntityState entity) {
-        return row(200, id, entity);
-    }
-
-    static Reply row(int status, String id, EntityState entity) {
-        return Reply.json(status, Views.row(id, entity)).with(HeaderNames.ETAG, "\"" + entity.version() + "\"");
+    static Reply row(int status, Row row) {
+        return Reply.json(status, row).with(HeaderNames.ETAG, "\"" + row.version() + "\"");
     }
 
     private static KontorException absent(NounModel noun, String id, String when) {

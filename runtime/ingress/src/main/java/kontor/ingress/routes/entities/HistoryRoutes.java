@@ -3,7 +3,6 @@ package kontor.ingress.routes.entities;
 import static kontor.kernel.access.Permission.Operation.READ;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.io.IOException;
@@ -12,18 +11,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.MessageBodies.CauseView;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Futures;
+import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,41 @@ public final class HistoryRoutes {
 
     private final ApiContext context;
     private final EntityVersions versions;
+
+    @Schema(name = "History")
+    record History(List<Entry> items, @Nullable String cursor) {}
+
+    /** An event with its current field names. Its hash covers the names that it was written with. */
+    record Entry(
+            long version,
+            String time,
+            String event,
+            ObjectNode change,
+            @Nullable String by,
+            @Nullable CauseView cause,
+            String hash) {
+        static Entry of(NounModel noun, EntityEvent event) {
+            return new Entry(
+                    event.version(),
+                    TimeText.of(event.time()),
+                    noun.name() + "." + event.kind().word(),
+                    Translation.members(noun.shape(), event.change()),
+                    event.cause() == null ? null : event.cause().by(),
+                    CauseView.of(event.cause()),
+                    event.hash());
+        }
+    }
+
+    @Schema(name = "Replay")
+    record Replay(
+            int events,
+            long version,
+            boolean matches,
+            boolean deleted,
+            @Nullable JsonNode state,
+            List<Difference> diff) {}
+
+    record Difference(String field, JsonNode stored, JsonNode replayed) {}
 
     public HistoryRoutes(ApiContext context, EntityVersions versions) {
         this.context = context;
@@ -46,7 +84,7 @@ public final class HistoryRoutes {
             routes.add(Route.get(
                             entity + "/history",
                             "An entity's events in order",
-                            "History",
+                            History.class,
                             this::history,
                             "limit",
                             "cursor")
@@ -59,7 +97,7 @@ public final class HistoryRoutes {
                                     List.of(),
                                     null,
                                     200,
-                                    "Replay"),
+                                    Replay.class),
                             this::replay)
                     .needs(RequiredAccess.noun(READ)));
         }
@@ -82,7 +120,8 @@ public final class HistoryRoutes {
         var next = page.isEmpty() || page.getLast().version() >= newest
                 ? null
                 : Long.toString(page.getLast().version());
-        return Reply.json(200, Views.list(page, next, event -> Views.history(noun, event)));
+        var entries = page.stream().map(event -> Entry.of(noun, event));
+        return Reply.json(200, new History(entries.toList(), next));
     }
 
     private static KontorException unknown(NounModel noun, String id) {
@@ -99,7 +138,7 @@ public final class HistoryRoutes {
                 NDJSON,
                 out -> versions.forEachEvent(noun, id, after, event -> {
                     try {
-                        out.write(Json.bytes(Views.history(noun, event)));
+                        out.write(Bodies.bytes(Entry.of(noun, event)));
                         out.write('\n');
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
@@ -135,7 +174,7 @@ public final class HistoryRoutes {
     /** A fold in progress: the state so far, and the differences found. */
     static final class Fold {
         private final NounModel noun;
-        private final ArrayNode diff = (ArrayNode) Json.of(List.of());
+        private final List<Difference> diff = new ArrayList<>();
         private EntityState state = EntityState.NONE;
         private int events;
         private String hash = "";
@@ -167,25 +206,17 @@ public final class HistoryRoutes {
         }
 
         private void differs(String field, JsonNode stored, JsonNode replayed) {
-            var entry = diff.addObject().put("field", field);
-            entry.set("stored", stored);
-            entry.set("replayed", replayed);
+            diff.add(new Difference(field, stored, replayed));
         }
 
         /** Compares the result with the stored row and, if there is one, with the live entity. */
-        ObjectNode report(EntityState stored, @Nullable EntityState live) {
+        Replay report(EntityState stored, @Nullable EntityState live) {
             compare(stored, "");
             // A live entity that has changed since the history was read cannot be compared.
             if (live != null && live.version() <= state.version()) {
                 compare(live, "live.");
             }
-            var report = Json.object()
-                    .put("events", events)
-                    .put("version", state.version())
-                    .put("matches", diff.isEmpty())
-                    .put("deleted", state.deleted());
-            report.set("state", state.state() == null ? Json.of(null) : state.state());
-            return report.set("diff", diff);
+            return new Replay(events, state.version(), diff.isEmpty(), state.deleted(), state.state(), diff);
         }
 
         private void compare(EntityState other, String prefix) {

@@ -6,7 +6,6 @@ import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,12 +14,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
+import kontor.ingress.bodies.ModelBodies.Import;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Requirements;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Admission;
@@ -28,6 +28,7 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.port.Futures;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /import}: many rows in one request. Each row is written separately, in a run like any other write, so a
@@ -44,6 +45,9 @@ public final class ImportRoutes {
 
     private final ApiContext context;
     private final Guard guard;
+
+    @Schema(name = "Imported", required = true)
+    record Imported(List<RowOutcome> items, @Nullable String cursor) {}
 
     public ImportRoutes(ApiContext context) {
         this.context = context;
@@ -62,7 +66,7 @@ public final class ImportRoutes {
     }
 
     private static Route.Doc doc(String summary) {
-        return new Route.Doc(summary, List.of("traceparent"), "{noun}Import", 200, "Imported");
+        return new Route.Doc(summary, List.of("traceparent"), Import.class, 200, Imported.class);
     }
 
     private Reply importRows(Call call, boolean noRules) {
@@ -73,17 +77,18 @@ public final class ImportRoutes {
         var source = new RowImporter.Source(name(body), call.by(), call.traceparent(), noRules);
         var dryRun =
                 dryRun(body) ? new DryRun(context, noun, guard, body.path("freed"), rule -> shown(call, rule)) : null;
+        var outcomes = outcomes(new RowImporter(context, noun, source, dryRun), rows);
         return Reply.json(
-                200, Views.list(outcomes(new RowImporter(context, noun, source, dryRun), rows), null, Futures::await));
+                200, new Imported(outcomes.stream().map(Futures::await).toList(), null));
     }
 
     /** Imports rows concurrently, with the outcomes that they would have one after the other. */
-    private static List<CompletableFuture<ObjectNode>> outcomes(RowImporter importer, List<JsonNode> rows) {
+    private static List<CompletableFuture<RowOutcome>> outcomes(RowImporter importer, List<JsonNode> rows) {
         var keys = rows.stream()
                 .map(row -> CompletableFuture.supplyAsync(() -> importer.keys(row), THREADS))
                 .toList();
-        Map<Object, CompletableFuture<ObjectNode>> latest = new HashMap<>();
-        var outcomes = new ArrayList<CompletableFuture<ObjectNode>>(rows.size());
+        Map<Object, CompletableFuture<RowOutcome>> latest = new HashMap<>();
+        var outcomes = new ArrayList<CompletableFuture<RowOutcome>>(rows.size());
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
             var own = Futures.await(keys.get(i));

@@ -3,7 +3,9 @@ package kontor.ingress.routes.entities;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import kontor.ingress.http.Prefer;
@@ -17,7 +19,6 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.model.Problem;
 import kontor.kernel.port.Futures;
 import kontor.kernel.shard.WriteForecast;
 import kontor.sdk.KontorException;
@@ -81,20 +82,20 @@ final class RowImporter {
     }
 
     /** Returns the row's outcome: created, changed, unchanged or refused. */
-    ObjectNode outcome(JsonNode row) {
+    RowOutcome outcome(JsonNode row) {
         try {
             return importRow(id(noun, row), (ObjectNode) row);
         } catch (KontorException refusal) {
-            return refused(row, refusal);
+            return RowOutcome.refused(row, refusal, null, null);
         }
     }
 
-    private ObjectNode importRow(String id, ObjectNode row) {
+    private RowOutcome importRow(String id, ObjectNode row) {
         for (int attempt = 1; ; attempt++) {
             var now = dryRun == null ? context.entity(noun, id) : dryRun.entity(id);
             var wanted = RowMerge.of(noun, now, row);
             if (wanted.isEmpty() && now.exists()) {
-                return outcome(id, "unchanged", now.version());
+                return RowOutcome.taken(id, RowOutcome.Kind.UNCHANGED, now.version(), null, List.of());
             }
             var write = message(id, now, wanted);
             try {
@@ -104,34 +105,29 @@ final class RowImporter {
                 // An owner may have given up its value since the refusal.
                 var mayPass = owners == null ? CONFLICTS.contains(refusal.code()) : owners.isEmpty();
                 if (!mayPass || attempt == MAX_ATTEMPTS) {
-                    var refused = owners == null
-                            ? refused(row, refusal)
-                            : refused(row, refusal).<ObjectNode>set("takenBy", owners);
                     // A rule that listens to everything hears of a write that its entity refuses, too.
-                    return dryRun == null
-                            ? refused
-                            : refused.set("rules", Json.of(dryRun.rules(new WriteForecast(now, List.of(write)))));
+                    var rules = dryRun == null ? null : dryRun.rules(new WriteForecast(now, List.of(write)));
+                    return RowOutcome.refused(row, refusal, owners, rules);
                 }
             }
         }
     }
 
-    private ObjectNode change(Message write, EntityState now, ObjectNode wanted) {
-        var id = write.subject();
-        var done = now.exists() ? "changed" : "created";
-        var outcome = dryRun == null
-                ? outcome(id, done, write(write))
-                : outcome(id, done, now.version()).<ObjectNode>set("rules", Json.of(dryRun.write(now, write)));
-        if (now.exists() && UniqueValues.any(noun)) {
-            UniqueValues.givenUp(noun, now, changed(now, wanted))
-                    .forEach(value -> outcome.withArrayProperty("frees").add(value.field()));
-        }
-        return outcome;
+    private RowOutcome change(Message write, EntityState now, ObjectNode wanted) {
+        var kind = now.exists() ? RowOutcome.Kind.CHANGED : RowOutcome.Kind.CREATED;
+        long version = dryRun == null ? write(write) : now.version();
+        var rules = dryRun == null ? null : dryRun.write(now, write);
+        var frees = now.exists() && UniqueValues.any(noun)
+                ? UniqueValues.givenUp(noun, now, changed(now, wanted)).stream()
+                        .map(UniqueValues.Value::field)
+                        .toList()
+                : List.<String>of();
+        return RowOutcome.taken(write.subject(), kind, version, rules, frees);
     }
 
     /** Returns, by field, the entities that have the unique values which a row wants. */
-    private ObjectNode owners(EntityState now, ObjectNode wanted) {
-        var owners = Json.object();
+    private Map<String, String> owners(EntityState now, ObjectNode wanted) {
+        var owners = new LinkedHashMap<String, String>();
         for (var value : UniqueValues.gained(noun, now, changed(now, wanted))) {
             var owner =
                     dryRun == null ? owner(context, noun, value, id -> context.entity(noun, id)) : dryRun.owner(value);
@@ -150,22 +146,6 @@ final class RowImporter {
                 .orElse(null);
     }
 
-    private static ObjectNode refused(JsonNode row, KontorException refusal) {
-        var refused = Json.object()
-                .put("id", row.path("id").asText(null))
-                .put("outcome", "refused")
-                .put("code", refusal.code())
-                .put("detail", refusal.getMessage());
-        if (refusal instanceof Refusal withProblems) {
-            var errors = refused.putArray("errors");
-            withProblems
-                    .problems()
-                    .forEach(one ->
-                            errors.addObject().put("pointer", one.pointer()).put("detail", one.detail()));
-        }
-        return refused;
-    }
-
     private static String id(NounModel noun, JsonNode row) {
         if (!row.isObject()) {
             throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with fields of " + noun.name());
@@ -176,10 +156,6 @@ final class RowImporter {
         }
         Admission.checkId(id.textValue(), "/id");
         return id.textValue();
-    }
-
-    private static ObjectNode outcome(String id, String outcome, long version) {
-        return Json.object().put("id", id).put("outcome", outcome).put("version", version);
     }
 
     // --- writing
@@ -217,19 +193,12 @@ final class RowImporter {
                                 + " upgrade every node first");
             case Outcome.Done(var value) ->
                 throw new Refusal(
-                        value.path("code").asText(), value.path("detail").asText(), problems(value.path("errors")));
+                        value.path("code").asText(), value.path("detail").asText(), WriteRoutes.problems(value));
             case Outcome.Refused(var code, var detail) -> throw new KontorException(code, detail);
             case null ->
                 throw new KontorException(
                         Code.NODE_UNAVAILABLE,
                         "the write was accepted, but has not finished yet; send the row again to see its outcome");
         };
-    }
-
-    private static List<Problem> problems(JsonNode errors) {
-        var problems = new ArrayList<Problem>();
-        errors.forEach(error -> problems.add(
-                new Problem(error.path("pointer").asText(), error.path("detail").asText())));
-        return problems;
     }
 }

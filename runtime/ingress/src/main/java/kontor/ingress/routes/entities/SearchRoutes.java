@@ -3,14 +3,19 @@ package kontor.ingress.routes.entities;
 import static kontor.kernel.access.Permission.Operation.READ;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.ModelBodies.Found;
+import kontor.ingress.bodies.ModelBodies.Row;
+import kontor.ingress.bodies.ModelBodies.Scored;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
-import kontor.ingress.routes.Views;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
@@ -31,11 +36,23 @@ import org.jspecify.annotations.Nullable;
 public final class SearchRoutes {
     public static final int DEFAULT_LIMIT = 20;
     public static final int MAX_LIMIT = 1_000;
-    private static final List<String> MEMBERS = List.of("text", "embedding", "limit", "where");
+    private static final List<String> MEMBERS = Bodies.members(Search.class);
 
     private final Function<String, NounModel> nouns;
     private final Queries store;
     private final Embedder embedder;
+
+    @Schema(
+            name = "Search",
+            with = "'oneOf':[{'required':['text']},{'required':['embedding']}],'additionalProperties':false")
+    record Search(
+            String text,
+            List<Double> embedding,
+
+            @Schema(with = "'minimum':1,'maximum':" + MAX_LIMIT + ",'default':" + DEFAULT_LIMIT)
+            int limit,
+
+            ObjectNode where) {}
 
     /**
      * Creates the routes.
@@ -52,7 +69,7 @@ public final class SearchRoutes {
 
     public List<Route> routes() {
         var doc = new Route.Doc(
-                "Rows nearest in meaning to a text or an embedding", List.of(), "Search", 200, "{noun}Found");
+                "Rows nearest in meaning to a text or an embedding", List.of(), Search.class, 200, Found.class);
         return List.of(Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.noun(READ)));
     }
 
@@ -70,12 +87,9 @@ public final class SearchRoutes {
         var request = read(call.json(Admission.MAX_DATA), noun);
         var vector = request.vector != null ? request.vector : embedder.embed(String.valueOf(request.text));
         var found = Futures.await(store.nearest(noun.name(), vector, request.where, request.limit));
-        return Reply.json(
-                200,
-                Views.list(
-                        found,
-                        null,
-                        one -> Views.row(one.row().id(), one.row().entity()).put("score", one.score())));
+        var rows = found.stream()
+                .map(one -> new Scored(Row.of(one.row().id(), one.row().entity()), one.score()));
+        return Reply.json(200, new Found(rows.toList(), null));
     }
 
     // --- the body

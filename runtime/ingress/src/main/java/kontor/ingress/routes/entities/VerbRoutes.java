@@ -5,13 +5,15 @@ import static kontor.kernel.access.Permission.Operation.WRITE;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.ingress.bodies.Bodies.AnyObject;
+import kontor.ingress.bodies.MessageBodies.Accepted;
+import kontor.ingress.bodies.MessageBodies.Done;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Outcome;
@@ -60,9 +62,9 @@ public final class VerbRoutes {
         var doc = new Route.Doc(
                 "Sends " + verb.name() + " about one entity, and waits for the outcome",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
-                "AnyObject",
+                AnyObject.class,
                 200,
-                "Done");
+                Done.class);
         return Route.of("POST", pattern, doc, call -> send(call, verb, subject))
                 .needs(RequiredAccess.of(Permission.verb(WRITE, verb.name())));
     }
@@ -81,6 +83,6 @@ public final class VerbRoutes {
         if (admitted.answer() instanceof Outcome.Refused(var code, var detail)) {
             return Problems.ofRefusedVerb(code, detail);
         }
-        return admitted.done() ? Reply.json(200, Views.done(admitted)) : Reply.json(202, Views.accepted(admitted));
+        return admitted.done() ? Reply.json(200, Done.of(admitted)) : Reply.json(202, Accepted.of(admitted));
     }
 }

@@ -9,6 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.ingress.bodies.MessageBodies.Accepted;
+import kontor.ingress.bodies.ModelBodies.EntityChange;
+import kontor.ingress.bodies.ModelBodies.NewEntity;
+import kontor.ingress.bodies.ModelBodies.Row;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Preconditions;
 import kontor.ingress.http.Problems;
@@ -17,7 +21,6 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Admission;
@@ -26,10 +29,10 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Problem;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.spi.Code;
-import org.jspecify.annotations.Nullable;
 
 /** Writes under {@code /db}. Each is a message whose run performs the write, as a rule's run would. */
 public final class WriteRoutes {
@@ -43,10 +46,10 @@ public final class WriteRoutes {
 
     public List<Route> routes() {
         var routes = new ArrayList<Route>();
-        routes.add(route("POST", "/db/{noun}", "Creates an entity", "{noun}New", 201, this::create));
+        routes.add(route("POST", "/db/{noun}", "Creates an entity", NewEntity.class, 201, this::create));
         for (var entity : List.of("/db/{noun}/id/{id}", "/db/{noun}/{id}")) {
-            routes.add(route("POST", entity, "Creates an entity with this id", "{noun}New", 201, this::create));
-            routes.add(route("PATCH", entity, "Changes fields of an entity", "{noun}Change", 200, this::update));
+            routes.add(route("POST", entity, "Creates an entity with this id", NewEntity.class, 201, this::create));
+            routes.add(route("PATCH", entity, "Changes fields of an entity", EntityChange.class, 200, this::update));
             routes.add(Route.of(
                             "DELETE",
                             entity,
@@ -79,10 +82,9 @@ public final class WriteRoutes {
     }
 
     private static Route route(
-            String method, String pattern, String summary, @Nullable String body, int status, Route.Handler handler) {
-        var response = status == 204 ? null : "{noun}Row";
+            String method, String pattern, String summary, Class<?> body, int status, Route.Handler handler) {
         var parameters = List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent");
-        return Route.of(method, pattern, new Route.Doc(summary, parameters, body, status, response), handler)
+        return Route.of(method, pattern, new Route.Doc(summary, parameters, body, status, Row.class), handler)
                 .needs(RequiredAccess.noun(WRITE));
     }
 
@@ -152,6 +154,15 @@ public final class WriteRoutes {
                 : body;
     }
 
+    /** Returns the problems in the answer of a refused write. */
+    static List<Problem> problems(JsonNode answer) {
+        return answer.path("errors")
+                .valueStream()
+                .map(error -> new Problem(
+                        error.path("pointer").asText(), error.path("detail").asText()))
+                .toList();
+    }
+
     // --- one write
 
     /** One write request: its key and precondition, and the reply to its outcome. */
@@ -203,11 +214,9 @@ public final class WriteRoutes {
             if (status == 204) {
                 return Reply.empty(204);
             }
-            var entity = written(value.path("version").asLong());
-            var row = call.rights().has(Permission.noun(READ, noun.name()))
-                    ? DbRoutes.row(status, id, entity)
-                    : Reply.json(status, Views.row(id, entity).without("state"))
-                            .with(HeaderNames.ETAG, "\"" + entity.version() + "\"");
+            var whole = Row.of(id, written(value.path("version").asLong()));
+            var reads = call.rights().has(Permission.noun(READ, noun.name()));
+            var row = DbRoutes.row(status, reads ? whole : whole.withoutState());
             return status == 201
                     ? row.with(
                             HeaderNames.LOCATION,
@@ -226,12 +235,7 @@ public final class WriteRoutes {
         private Reply problem(int status, JsonNode value) {
             var exists = status == 409 && Preconditions.ifNoneMatch(call);
             var code = exists ? Code.OTHER_VERSION.id() : value.path("code").asText();
-            var body = Problems.body(
-                    exists ? 412 : status, code, value.path("detail").asText(), List.of());
-            if (!value.path("errors").isEmpty()) {
-                body.set("errors", value.get("errors"));
-            }
-            return Problems.of(exists ? 412 : status, body);
+            return Problems.of(exists ? 412 : status, code, value.path("detail").asText(), problems(value));
         }
 
         private Reply unanswered(Admitted admitted) {
@@ -240,7 +244,7 @@ public final class WriteRoutes {
                     return Problems.of(run.error().code(), run.error().detail());
                 }
             }
-            return Reply.json(202, Views.accepted(admitted))
+            return Reply.json(202, Accepted.of(admitted))
                     .with(
                             HeaderNames.LOCATION,
                             call.prefix() + "/events/" + UrlPaths.encode(admitted.id()) + "?source="

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import kontor.ingress.bodies.Bodies.AnyObject;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.MediaType;
 import kontor.ingress.http.Prefer;
@@ -53,7 +54,7 @@ public final class ApiRoutes {
         var doc = new Route.Doc(
                 "A business's own endpoint; returns the reply of its rule for API.called",
                 List.of(),
-                "AnyObject",
+                AnyObject.class,
                 200,
                 null);
         return List.of(Route.of("*", "/api/{path...}", doc, this::call).needs(RequiredAccess.NO_CREDENTIAL));

@@ -1,13 +1,13 @@
 package kontor.ingress.routes.messages;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import kontor.kernel.model.Json;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.MessageBodies.MessageView;
 
 /** One open event stream, written by the request's own thread. */
 final class EventStream {
@@ -73,8 +73,8 @@ final class EventStream {
     }
 
     /** Sends an event. Neither an id nor JSON text contains line breaks. */
-    void send(String id, JsonNode data) throws IOException {
-        write("id: " + id + "\ndata: " + Json.text(data) + "\n\n");
+    void send(String id, MessageView data) throws IOException {
+        write("id: " + id + "\ndata: " + Bodies.text(data) + "\n\n");
     }
 
     /** Tells the client that messages were skipped. */

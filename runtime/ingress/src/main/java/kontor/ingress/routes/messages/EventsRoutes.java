@@ -1,6 +1,5 @@
 package kontor.ingress.routes.messages;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import java.time.Duration;
@@ -8,6 +7,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import kontor.ingress.bodies.MessageBodies.Accepted;
+import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.MessageBodies.MessageView;
+import kontor.ingress.bodies.MessageBodies.Messages;
+import kontor.ingress.bodies.ModelBodies.Event;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.http.Reply;
@@ -15,13 +19,11 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.Views;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.message.SameContent;
-import kontor.kernel.model.Json;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -50,22 +52,27 @@ public final class EventsRoutes {
                                 new Route.Doc(
                                         "Accepts a message, or several as a CloudEvents batch",
                                         List.of("Idempotency-Key", "Prefer", "traceparent"),
-                                        "Event",
+                                        Event.class,
                                         202,
-                                        "Accepted"),
+                                        Accepted.class),
                                 this::post)
                         .needs(RequiredAccess.SEND_SOME_VERB),
                 Route.get(
                                 "/events",
                                 "The message log, newest first",
-                                "Messages",
+                                Messages.class,
                                 this::list,
                                 "type",
                                 "since",
                                 "limit",
                                 "cursor")
                         .needs(RequiredAccess.READ_SOME_MESSAGE),
-                Route.get("/events/{id}", "A message with its runs and its cause", "Message", this::one, "source")
+                Route.get(
+                                "/events/{id}",
+                                "A message with its runs and its cause",
+                                MessageView.class,
+                                this::one,
+                                "source")
                         .needs(RequiredAccess.READ_SOME_MESSAGE));
     }
 
@@ -86,8 +93,8 @@ public final class EventsRoutes {
         var admitted = SenderPermissions.redact(
                 call, context.store(), message, context.submitter().submit(message, wait, fresh));
         var reply = !wait.isZero() && admitted.done()
-                ? Reply.json(200, Views.done(admitted))
-                : Reply.json(202, Views.accepted(admitted));
+                ? Reply.json(200, Done.of(admitted))
+                : Reply.json(202, Accepted.of(admitted));
         return reply.with(Call.TRACEPARENT, admitted.traceparent());
     }
 
@@ -183,19 +190,19 @@ public final class EventsRoutes {
         }
     }
 
-    private static ArrayNode answers(List<Integer> indexes, List<Admitted> admitted, boolean done) {
-        var answers = (ArrayNode) Json.of(List.of());
+    private static List<Record> answers(List<Integer> indexes, List<Admitted> admitted, boolean done) {
+        var answers = new ArrayList<Record>(indexes.size());
         var highest = -1;
         for (var index : indexes) {
-            var one = admitted.get(index);
-            var view = done ? Views.done(one) : Views.accepted(one);
-            if (index <= highest) {
-                view.put("duplicate", true);
-            }
+            var one = index <= highest ? asDuplicate(admitted.get(index)) : admitted.get(index);
             highest = Math.max(highest, index);
-            answers.add(view);
+            answers.add(done ? Done.of(one) : Accepted.of(one));
         }
         return answers;
+    }
+
+    private static Admitted asDuplicate(Admitted one) {
+        return new Admitted(one.id(), one.type(), true, one.done(), one.runs(), one.answer(), one.traceparent());
     }
 
     // --- the log
@@ -207,7 +214,8 @@ public final class EventsRoutes {
         var page = filter.page(
                 (limit, cursor) -> context.store().messages(query.text("type"), query.instant("since"), limit, cursor),
                 filter::sees);
-        return Reply.json(200, Views.page(page, Views::message));
+        var messages = page.items().stream().map(MessageView::of);
+        return Reply.json(200, new Messages(messages.toList(), page.cursor()));
     }
 
     private Reply one(Call call) {
@@ -219,7 +227,7 @@ public final class EventsRoutes {
                 "there is no message '" + id + "'" + (source == null ? "" : " from " + source)
                         + "; it was never accepted, or is no longer retained"));
         new RoleFilter(context, call).require(logged);
-        return Reply.json(200, Views.message(logged));
+        return Reply.json(200, MessageView.of(logged));
     }
 
     // A message with an Idempotency-Key is stored under its caller's own source, below the route's source.

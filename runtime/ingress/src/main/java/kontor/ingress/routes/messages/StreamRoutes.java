@@ -5,13 +5,13 @@ import io.helidon.http.HeaderNames;
 import java.io.IOException;
 import java.util.List;
 import kontor.ingress.access.Authenticator;
+import kontor.ingress.bodies.MessageBodies.MessageView;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.Views;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Futures;
@@ -39,7 +39,7 @@ public final class StreamRoutes {
         return List.of(Route.get(
                         "/events/stream",
                         "The messages from now on, or after Last-Event-ID, as server-sent events",
-                        "Message",
+                        MessageView.class,
                         this::stream,
                         "type",
                         "newest",
@@ -113,7 +113,7 @@ public final class StreamRoutes {
                 for (var logged : page) {
                     position = logged.position();
                     if ((type == null || types.contains(logged.message().type())) && filter.sees(logged)) {
-                        stream.send(StreamEventIds.of(logged, timeline()), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged, timeline()), MessageView.of(logged));
                     }
                 }
                 stream.flush();
@@ -149,7 +149,7 @@ public final class StreamRoutes {
                 for (var logged : fresh) {
                     position = logged.position();
                     if (filter.sees(logged)) {
-                        stream.send(StreamEventIds.of(logged, timeline()), Views.message(logged));
+                        stream.send(StreamEventIds.of(logged, timeline()), MessageView.of(logged));
                     }
                 }
                 stream.flush();

@@ -16,7 +16,6 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.ingress.routes.messages.SubscriptionBodies.View;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Outcome;
@@ -72,16 +71,22 @@ public final class SubscriptionRoutes {
     public List<Route> routes() {
         var one = PATH + "/{id}";
         return List.of(
-                Route.get(PATH, "The subscriptions to webhooks", "Subscriptions", this::list, "limit", "cursor"),
-                Route.get(one, "One subscription", "Subscription", this::one),
+                Route.get(
+                        PATH,
+                        "The subscriptions to webhooks",
+                        SubscriptionBodies.Views.class,
+                        this::list,
+                        "limit",
+                        "cursor"),
+                Route.get(one, "One subscription", View.class, this::one),
                 route(
                         "POST",
                         PATH,
                         "Subscribes an address to events; shows the secret",
-                        "NewSubscription",
+                        SubscriptionBodies.Create.class,
                         201,
                         Operation.CREATE),
-                route("PATCH", one, "Changes a subscription", "SubscriptionChange", 200, Operation.CHANGE),
+                route("PATCH", one, "Changes a subscription", SubscriptionBodies.Change.class, 200, Operation.CHANGE),
                 route("DELETE", one, "Deletes a subscription and skips its deliveries", null, 204, Operation.DELETE),
                 route("POST", one + "/pause", "Queues events without sending them", null, 200, Operation.PAUSE),
                 route("POST", one + "/resume", "Sends the queued events at once", null, 200, Operation.RESUME),
@@ -89,24 +94,29 @@ public final class SubscriptionRoutes {
                         "POST",
                         one + "/rotate",
                         "Replaces the secret and shows the new one",
-                        "Rotation",
+                        SubscriptionBodies.Rotate.class,
                         200,
                         Operation.ROTATE),
                 route(
                         "POST",
                         one + "/replay",
                         "Sends the events since a time again",
-                        "SubscriptionReplay",
+                        SubscriptionBodies.Replay.class,
                         202,
                         Operation.REPLAY),
-                route("POST", one + "/skip", "Skips a retrying delivery", "Skip", 202, Operation.SKIP));
+                route(
+                        "POST",
+                        one + "/skip",
+                        "Skips a retrying delivery",
+                        SubscriptionBodies.Skip.class,
+                        202,
+                        Operation.SKIP));
     }
 
     private Route route(
-            String method, String pattern, String summary, @Nullable String body, int status, Operation operation) {
-        var doc =
-                new Route.Doc(summary, List.of("Idempotency-Key"), body, status, status == 204 ? null : "Subscription");
-        var record = body == null ? Empty.class : Objects.requireNonNull(SubscriptionBodies.SCHEMAS.get(body));
+            String method, String pattern, String summary, @Nullable Class<?> body, int status, Operation operation) {
+        var doc = new Route.Doc(summary, List.of("Idempotency-Key"), body, status, status == 204 ? null : View.class);
+        var record = body == null ? Empty.class : body;
         return Route.of(method, pattern, doc, call -> manage(call, operation, body(call, record), status));
     }
 
@@ -117,7 +127,8 @@ public final class SubscriptionRoutes {
         var page =
                 Futures.await(context.store().rows(NOUN, Filter.EVERY, List.of(), query.limit(), query.text("cursor")));
         var backlog = backlog();
-        return Reply.json(200, Views.page(page, row -> view(Json.of(row.entity().state()), backlog, null)));
+        var views = page.items().stream().map(row -> view(Json.of(row.entity().state()), backlog, null));
+        return Reply.json(200, new SubscriptionBodies.Views(views.toList(), page.cursor()));
     }
 
     private Reply one(Call call) {
@@ -158,9 +169,9 @@ public final class SubscriptionRoutes {
         return totals;
     }
 
-    private static JsonNode view(JsonNode state, Backlog backlog, @Nullable String secret) {
+    private static View view(JsonNode state, Backlog backlog, @Nullable String secret) {
         var one = Objects.requireNonNull(Json.as(state, WebhookSubscription.class));
-        return Json.of(new View(
+        return new View(
                 one.id(),
                 one.url(),
                 one.events(),
@@ -171,7 +182,7 @@ public final class SubscriptionRoutes {
                 one.replays() > 0,
                 backlog.waiting().getOrDefault(one.id(), 0L),
                 backlog.retrying().getOrDefault(one.id(), 0L),
-                secret));
+                secret);
     }
 
     // --- changing

@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.ingress.bodies.Bodies.AnyObject;
+import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
-import kontor.ingress.routes.Views;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
@@ -42,9 +43,9 @@ public final class WebhookRoutes {
         var doc = new Route.Doc(
                 "Accepts a provider's signed webhook, without a key; 200 if it is a duplicate",
                 List.of(),
-                "AnyObject",
+                AnyObject.class,
                 202,
-                "Accepted");
+                Accepted.class);
         return List.of(Route.of("POST", "/webhooks/{name}", doc, this::receive).needs(RequiredAccess.NO_CREDENTIAL));
     }
 
@@ -89,7 +90,7 @@ public final class WebhookRoutes {
         var admitted = context.submitter().submit(message, Duration.ZERO, false);
         return webhook.emptyAnswer()
                 ? Reply.empty(200)
-                : Reply.json(admitted.duplicate() ? 200 : 202, Views.accepted(admitted));
+                : Reply.json(admitted.duplicate() ? 200 : 202, Accepted.of(admitted));
     }
 
     /**

@@ -1,30 +1,48 @@
 package kontor.ingress.routes.operations;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import kontor.ingress.bodies.Schema;
+import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateId;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON views of flow control. */
+/** The views of flow control. */
 final class FlowViews {
+    record Gate(
+            String option,
+            String limit,
+            boolean byKey,
+            @Nullable String shared,
+            long queued,
+            long permitsInUse,
+            List<FlowFigures.KeyCount> longest) {}
+
+    @Schema("The gate of flow control that the run waits at")
+    record QueuedAt(String option, @Nullable String key) {
+        QueuedAt withoutKey() {
+            return new QueuedAt(option, null);
+        }
+    }
+
     private FlowViews() {}
 
     /** A rule's gates in the order in which a run passes them, each with its queue. */
-    static ArrayNode gates(Model model, RuleModel rule, FlowFigures figures) {
-        var gates = Json.list();
+    static List<Gate> gates(Model model, RuleModel rule, FlowFigures figures, RoleFilter filter) {
+        var gates = new ArrayList<Gate>();
         var flow = rule.flow();
         var turn = figures.queue(model.firstNameOf(rule.name()), GateId.TURN);
         if (turn.queued() > 0
                 || flow.collect() != null
                 || (flow.hasGates() && !rule.options().parallel())) {
-            gates.add(gate(option(flow), turnLimit(rule), flow.turnKey() != null, null, turn));
+            gates.add(gate(
+                    option(flow), turnLimit(rule), flow.turnKey() != null, null, turn, filter.seesKeys(rule, false)));
         }
         for (var limit : flow.limits()) {
             var period = limit.period();
@@ -33,30 +51,36 @@ final class FlowViews {
                     limit.permits() + (period == null ? " at a time" : " in " + text(period)),
                     limit.key() != null,
                     flow.group(),
-                    figures.queue(GateId.scopeOfLimits(model, rule), limit.name())));
+                    figures.queue(GateId.scopeOfLimits(model, rule), limit.name()),
+                    filter.seesKeys(rule, flow.group() != null)));
         }
         return gates;
     }
 
     /** The gate at which a run waits. */
-    static ObjectNode queuedAt(Model model, String rule, GateId gate) {
+    static QueuedAt queuedAt(Model model, String rule, GateId gate) {
         var known = model.rule(rule);
         var option = gate.isTurn()
                 ? option(known == null ? FlowControl.NONE : known.flow())
                 : gate.name().split("-", 2)[0];
-        return Json.object().put("option", option).put("key", gate.key().isEmpty() ? null : gate.key());
+        return new QueuedAt(option, gate.key().isEmpty() ? null : gate.key());
     }
 
-    private static ObjectNode gate(
-            String option, String limit, boolean byKey, @Nullable String group, FlowFigures.Queue queue) {
-        return Json.object()
-                .put("option", option)
-                .put("limit", limit)
-                .put("byKey", byKey)
-                .put("shared", group)
-                .put("queued", queue.queued())
-                .put("permitsInUse", queue.permitsInUse())
-                .set("longest", Json.of(queue.longest()));
+    private static Gate gate(
+            String option,
+            String limit,
+            boolean byKey,
+            @Nullable String group,
+            FlowFigures.Queue queue,
+            boolean withKeys) {
+        return new Gate(
+                option,
+                limit,
+                byKey,
+                group,
+                queue.queued(),
+                queue.permitsInUse(),
+                withKeys ? queue.longest() : List.of());
     }
 
     private static String option(FlowControl flow) {

@@ -1,10 +1,13 @@
 package kontor.ingress.routes.operations;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import kontor.ingress.bodies.Omitted;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
@@ -13,6 +16,7 @@ import kontor.ingress.metrics.PrometheusMetrics;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.server.ActiveRequests;
 import kontor.kernel.model.Json;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /health} and {@code /metrics}: liveness, readiness, and metrics for Prometheus. */
 public final class HealthRoutes {
@@ -21,6 +25,14 @@ public final class HealthRoutes {
     private final ApiContext context;
     private final ActiveRequests activeRequests;
     private final PrometheusMetrics metrics;
+
+    @Schema(name = "Health")
+    record Health(Status status, @Omitted @Nullable ObjectNode notReady) {}
+
+    enum Status {
+        UP,
+        DOWN
+    }
 
     public HealthRoutes(ApiContext context, ActiveRequests activeRequests, PrometheusMetrics metrics) {
         this.context = context;
@@ -36,9 +48,9 @@ public final class HealthRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/health/alive", "Whether the process responds", "Health", _ -> alive())
+                Route.get("/health/alive", "Whether the process responds", Health.class, _ -> alive())
                         .needs(RequiredAccess.NO_CREDENTIAL),
-                Route.get("/health/ready", "Whether the node can accept messages", "Health", _ -> ready())
+                Route.get("/health/ready", "Whether the node can accept messages", Health.class, _ -> ready())
                         .needs(RequiredAccess.NO_CREDENTIAL),
                 Route.of(
                                 "GET",
@@ -49,7 +61,7 @@ public final class HealthRoutes {
     }
 
     private static Reply alive() {
-        return Reply.json(200, Json.object().put("status", "up")).with(HeaderNames.CACHE_CONTROL, "no-store");
+        return Reply.json(200, new Health(Status.UP, null)).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 
     private Map<String, String> notReady() {
@@ -66,9 +78,7 @@ public final class HealthRoutes {
 
     private Reply ready() {
         var notReady = notReady();
-        var body = Json.object().put("status", notReady.isEmpty() ? "up" : "down");
-        var parts = body.putObject("notReady");
-        notReady.forEach(parts::put);
+        var body = new Health(notReady.isEmpty() ? Status.UP : Status.DOWN, (ObjectNode) Json.of(notReady));
         return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 

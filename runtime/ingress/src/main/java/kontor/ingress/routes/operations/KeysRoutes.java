@@ -9,12 +9,16 @@ import java.time.Instant;
 import java.util.List;
 import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.KeyAdmin;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.KeyBodies.Key;
+import kontor.ingress.bodies.KeyBodies.KeyList;
+import kontor.ingress.bodies.Omitted;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.JsonMembers;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Roles;
@@ -24,6 +28,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +42,22 @@ public final class KeysRoutes {
     private final Roles roles;
     private final KeyAdmin admin;
 
+    @Schema(name = "NewKey", required = true)
+    record NewKey(
+            String name,
+            List<String> roles,
+            @Omitted @Nullable Instant expiresAt) {}
+
+    @Schema(name = "KeyRotation")
+    record Rotation(
+            @Schema("How long the old secret still works") int graceSeconds) {}
+
+    @Schema(name = "Role")
+    record RoleView(String role, List<String> permissions) {}
+
+    @Schema(name = "Roles", required = true)
+    record RoleList(List<RoleView> items, @Nullable String cursor) {}
+
     public KeysRoutes(ApiContext context, Authenticator authenticator, Policy policy) {
         this.authenticator = authenticator;
         this.policy = policy;
@@ -47,23 +68,23 @@ public final class KeysRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/keys", "Keys, and people who are signed in", "Keys", _ -> reply(200, admin.list())),
-                post("/keys", "Creates a key, and shows its secret once", "NewKey", 201, this::add),
-                post("/keys/{id}/rotate", "Gives a key a new secret", "KeyRotation", 200, this::rotate),
+                Route.get("/keys", "Keys, and people who are signed in", KeyList.class, _ -> reply(200, admin.list())),
+                post("/keys", "Creates a key, and shows its secret once", NewKey.class, 201, this::add),
+                post("/keys/{id}/rotate", "Gives a key a new secret", Rotation.class, 200, this::rotate),
                 Route.of(
                         "POST",
                         "/keys/{id}/revoke",
-                        new Route.Doc("Revokes a key, or signs a person out", List.of(), null, 200, "Key"),
+                        new Route.Doc("Revokes a key, or signs a person out", List.of(), null, 200, Key.class),
                         call -> logged(call, "revoked", 200, admin.revoke(call.variable("id"), call.by()))),
-                Route.get("/roles", "The named roles with their permissions", "Roles", _ -> roles()));
+                Route.get("/roles", "The named roles with their permissions", RoleList.class, _ -> roles()));
     }
 
-    private static Route post(String pattern, String summary, String body, int status, Route.Handler handler) {
-        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), body, status, "Key"), handler);
+    private static Route post(String pattern, String summary, Class<?> body, int status, Route.Handler handler) {
+        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), body, status, Key.class), handler);
     }
 
     private Reply add(Call call) {
-        var body = body(call, List.of("name", "roles", "expiresAt"));
+        var body = body(call, NewKey.class);
         var given = body.path("roles");
         if (!given.isArray() || !given.valueStream().allMatch(JsonNode::isTextual)) {
             throw Refusal.at(Code.BODY_MISFIT, "/roles", "expected a list of roles, as [\"reader\"]");
@@ -93,7 +114,7 @@ public final class KeysRoutes {
     }
 
     private Reply rotate(Call call) {
-        var grace = body(call, List.of("graceSeconds")).path("graceSeconds");
+        var grace = body(call, Rotation.class).path("graceSeconds");
         if (!grace.isMissingNode() && !grace.isNull() && !grace.isInt()) {
             throw Refusal.at(Code.BODY_MISFIT, "/graceSeconds", "expected a whole number of seconds, up to 30 days");
         }
@@ -101,7 +122,8 @@ public final class KeysRoutes {
         return logged(call, "rotated", 200, rotated);
     }
 
-    private static ObjectNode body(Call call, List<String> members) {
+    private static ObjectNode body(Call call, Class<? extends Record> request) {
+        var members = Bodies.members(request);
         var bytes = call.jsonBytes(MAX_BODY_BYTES);
         if (!((bytes.length == 0 ? Json.object() : Json.parseWhole(bytes)) instanceof ObjectNode body)) {
             throw Refusal.at(Code.BODY_MISFIT, "", "expected an object with " + String.join(", ", members));
@@ -126,11 +148,10 @@ public final class KeysRoutes {
     }
 
     private Reply roles() {
-        return Reply.json(200, Views.list(roles.all(), null, role -> {
-            var view = Json.object().put("role", role.name());
-            var permissions = view.putArray("permissions");
-            role.permissions().forEach(one -> permissions.add(one.toString()));
-            return view;
-        }));
+        var items = roles.all().stream()
+                .map(role -> new RoleView(
+                        role.name(),
+                        role.permissions().stream().map(Permission::toString).toList()));
+        return Reply.json(200, new RoleList(items.toList(), null));
     }
 }

@@ -1,10 +1,9 @@
 package kontor.ingress.routes.operations;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
@@ -13,19 +12,64 @@ import kontor.ingress.metrics.Sampler;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.Views;
+import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Gateway.Member;
+import org.jspecify.annotations.Nullable;
 
 /** The console's overview: the rules and their effects, the last hour's metrics, and the nodes of the cluster. */
 public final class OverviewRoutes {
     private final ApiContext context;
     private final Sampler sampler;
     private final Function<RuleModel, List<Does>> does;
+
+    @Schema(name = "Rules")
+    record Rules(
+            List<Rule> items,
+            @Nullable String cursor,
+
+            @Schema("False if the queues of a shard are missing")
+            boolean complete) {}
+
+    record Rule(
+            String rule,
+            String business,
+            boolean builtIn,
+            @Nullable String listens,
+            @Nullable String cron,
+            boolean answers,
+            List<Effect> does,
+            long open,
+            @Schema("Runs that flow control holds back") long queued,
+            List<FlowViews.Gate> flow) {}
+
+    record Effect(
+            @Schema(with = "'enum':['sends','writes','waits','calls']")
+            String kind,
+
+            String target) {}
+
+    @Schema(name = "Figures")
+    record Figures(
+            @Schema("The node's time, in seconds since 1970")
+            long time,
+
+            @Schema("Seconds between samples; a larger distance between two times is a gap")
+            int every,
+
+            List<Long> times,
+            Map<String, List<Double>> series,
+            Map<String, Double> now) {}
+
+    @Schema(name = "Cluster")
+    record Cluster(List<Member> items, @Nullable String cursor, StoreState store) {}
+
+    record StoreState(
+            String kind, boolean answers, @Nullable String trouble) {}
 
     public OverviewRoutes(ApiContext context, Sampler sampler, Function<RuleModel, List<Does>> does) {
         this.context = context;
@@ -35,11 +79,15 @@ public final class OverviewRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/rules", "Every rule with its trigger, its effects and its open runs", "Rules", this::rules)
+                Route.get(
+                                "/rules",
+                                "Every rule with its trigger, its effects and its open runs",
+                                Rules.class,
+                                this::rules)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                Route.get("/figures", "This node's metrics over the last hour", "Figures", this::figures, "after")
+                Route.get("/figures", "This node's metrics over the last hour", Figures.class, this::figures, "after")
                         .needs(RequiredAccess.READ_NODE),
-                Route.get("/cluster", "The nodes, their shards and the store", "Cluster", _ -> cluster())
+                Route.get("/cluster", "The nodes, their shards and the store", Cluster.class, _ -> cluster())
                         .needs(RequiredAccess.READ_NODE));
     }
 
@@ -47,63 +95,46 @@ public final class OverviewRoutes {
         var filter = new RoleFilter(context, call);
         var open = Futures.await(context.store().openRuns());
         var flow = Futures.await(context.gateway().flow());
-        var items = new ArrayList<ObjectNode>();
-        for (var rule : BuiltIns.rules(context.model())) {
-            if (filter.seesRule(rule.name())) {
-                items.add(rule(rule, open)
-                        .put(
-                                "queued",
-                                flow.queued(context.model()
-                                        .lineage()
-                                        .part(rule.name())
-                                        .names()))
-                        .set("flow", filter.gates(rule, FlowViews.gates(context.model(), rule, flow))));
-            }
-        }
-        return Reply.json(200, Views.list(items, null, item -> item).put("complete", flow.complete()));
+        var items = BuiltIns.rules(context.model()).stream()
+                .filter(rule -> filter.seesRule(rule.name()))
+                .map(rule -> rule(rule, open, flow, filter));
+        return Reply.json(200, new Rules(items.toList(), null, flow.complete()));
     }
 
-    private ObjectNode rule(RuleModel rule, Map<String, Long> open) {
-        var view = Json.object()
-                .put("rule", rule.name())
-                .put("business", rule.business())
-                .put("builtIn", BuiltIns.has(rule));
-        view.putNull("listens").putNull("cron").put("answers", rule.answers());
-        switch (rule.listens()) {
-            case Listens.To(var type, var _) -> view.put("listens", type);
-            case Listens.Ticks ticks -> view.put("cron", ticks.cron().expression());
-            case Listens.ToAny(var noun) -> view.put("listens", noun == null ? "*" : noun + ".*");
-        }
-        var list = view.putArray("does");
-        does.apply(rule).stream()
-                .filter(one -> !one.equals(Flow.ACCOUNT))
-                .forEach(one -> list.addObject().put("kind", one.kind()).put("target", one.target()));
-        return view.put(
-                "open",
-                context.model().lineage().part(rule.name()).names().stream()
-                        .mapToLong(name -> open.getOrDefault(name, 0L))
-                        .sum());
+    private Rule rule(RuleModel rule, Map<String, Long> open, FlowFigures flow, RoleFilter filter) {
+        var names = context.model().lineage().part(rule.name()).names();
+        var listens = switch (rule.listens()) {
+            case Listens.To(var type, var _) -> type;
+            case Listens.Ticks _ -> null;
+            case Listens.ToAny(var noun) -> noun == null ? "*" : noun + ".*";
+        };
+        return new Rule(
+                rule.name(),
+                rule.business(),
+                BuiltIns.has(rule),
+                listens,
+                rule.listens() instanceof Listens.Ticks ticks ? ticks.cron().expression() : null,
+                rule.answers(),
+                does.apply(rule).stream()
+                        .filter(one -> !one.equals(Flow.ACCOUNT))
+                        .map(one -> new Effect(one.kind(), one.target()))
+                        .toList(),
+                names.stream().mapToLong(name -> open.getOrDefault(name, 0L)).sum(),
+                flow.queued(names),
+                FlowViews.gates(context.model(), rule, flow, filter));
     }
 
     private Reply figures(Call call) {
         var after = call.query().number("after", 0);
         var series = sampler.series(after == null ? 0 : after);
-        var body = Json.object()
-                .put("time", context.clock().instant().getEpochSecond())
-                .put("every", Sampler.EVERY_SECONDS);
-        body.set("times", Json.of(series.times()));
-        body.set("series", Json.of(series.series()));
-        body.set("now", Json.of(sampler.now()));
-        return Reply.json(200, body);
+        long time = context.clock().instant().getEpochSecond();
+        return Reply.json(
+                200, new Figures(time, Sampler.EVERY_SECONDS, series.times(), series.series(), sampler.now()));
     }
 
     private Reply cluster() {
         var trouble = context.store().trouble();
-        var body = Views.list(context.gateway().members(), null, Json::of);
-        body.putObject("store")
-                .put("kind", context.store().kind())
-                .put("answers", trouble == null)
-                .put("trouble", trouble);
-        return Reply.json(200, body);
+        var store = new StoreState(context.store().kind(), trouble == null, trouble);
+        return Reply.json(200, new Cluster(context.gateway().members(), null, store));
     }
 }

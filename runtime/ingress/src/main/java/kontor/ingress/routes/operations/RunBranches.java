@@ -1,11 +1,11 @@
 package kontor.ingress.routes.operations;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.routes.ApiContext;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.RunWithSteps;
@@ -24,17 +24,22 @@ final class RunBranches {
 
     private final ApiContext context;
 
+    @Schema("The progress of the branches that the run waits for")
+    record Progress(
+            int count,
+            long completed,
+            long failed,
+            @Schema("The oldest branches under way") List<Open> open) {}
+
+    record Open(int item, String run, String state) {}
+
     RunBranches(ApiContext context) {
         this.context = context;
     }
 
     /** Returns the progress of the branches that a run waits for. */
-    ObjectNode progress(RunWithSteps parent, EachState state) {
-        var view = Json.object()
-                .put("count", Objects.requireNonNull(state.branches()).count())
-                .put("completed", state.completed())
-                .put("failed", state.failed());
-        var open = view.putArray("open");
+    Progress progress(RunWithSteps parent, EachState state) {
+        var open = new ArrayList<Open>();
         int step = parent.steps().reversed().stream()
                 .filter(Branches::begin)
                 .mapToInt(one -> one.index())
@@ -44,12 +49,10 @@ final class RunBranches {
             var page = EachPage.id(parent.run().id(), step, item);
             Futures.await(context.store().message(Message.RUNS, page)).stream()
                     .flatMap(logged -> logged.runs().stream())
-                    .forEach(run -> open.addObject()
-                            .put("item", item)
-                            .put("run", run.id())
-                            .put("state", run.state().word()));
+                    .forEach(
+                            run -> open.add(new Open(item, run.id(), run.state().word())));
         }
-        return view;
+        return new Progress(Objects.requireNonNull(state.branches()).count(), state.completed(), state.failed(), open);
     }
 
     /** Retries the branches that have ended a run, and theirs. They continue from their own records. */

@@ -3,15 +3,14 @@ package kontor.ingress.routes.operations;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
@@ -37,6 +36,22 @@ public final class RunsRoutes {
         FALSE
     }
 
+    @Schema(name = "Runs", required = true)
+    record Runs(List<RunViews.Run> items, @Nullable String cursor) {}
+
+    @Schema(name = "RunStates")
+    record States(List<StateCount> items, @Nullable String cursor) {}
+
+    record StateCount(
+            RunState state,
+            @Schema(with = "'maximum':" + MAX_COUNTED) long count,
+
+            @Schema("Whether there are more than were counted")
+            boolean more) {}
+
+    @Schema(name = "RunState", required = true)
+    record Operated(String id, RunState state) {}
+
     public RunsRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
         this.replies = replies;
@@ -48,7 +63,7 @@ public final class RunsRoutes {
                 Route.get(
                                 "/runs",
                                 "Runs, newest first",
-                                "Runs",
+                                Runs.class,
                                 this::list,
                                 "state",
                                 "rule",
@@ -56,9 +71,9 @@ public final class RunsRoutes {
                                 "limit",
                                 "cursor")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                Route.get("/runs/states", "The number of runs in each state", "RunStates", this::states, "rule")
+                Route.get("/runs/states", "The number of runs in each state", States.class, this::states, "rule")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                Route.get("/runs/{id}", "A run with every step", "Run", this::one)
+                Route.get("/runs/{id}", "A run with every step", RunViews.Run.class, this::one)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 operation("retry", "Retries a failed run", Operation.RETRY),
                 operation("cancel", "Cancels a run at its next step, or dismisses a failed one", Operation.CANCEL),
@@ -76,7 +91,7 @@ public final class RunsRoutes {
                                         : List.of("Idempotency-Key"),
                                 null,
                                 200,
-                                "RunState"),
+                                Operated.class),
                         call -> replies.once(call, one -> operate(one, operation)))
                 .needs(RequiredAccess.OPERATE_SOME_BUSINESS);
     }
@@ -92,7 +107,7 @@ public final class RunsRoutes {
             branches.retry(id, asked, call.by());
         }
         var state = Futures.await(context.gateway().operate(id, asked, call.by()));
-        return Reply.json(200, Json.object().put("id", id).put("state", state.word()));
+        return Reply.json(200, new Operated(id, state));
     }
 
     private Reply list(Call call) {
@@ -107,7 +122,8 @@ public final class RunsRoutes {
                         ? context.store().runs(state, rule, limit, cursor)
                         : context.store().runsOf(release, state, rule, limit, cursor),
                 run -> filter.seesRule(run.rule()));
-        return Reply.json(200, Views.page(page, run -> filter.run(run, Views.run(run))));
+        var runs = page.items().stream().map(new RunViews(filter)::listed);
+        return Reply.json(200, new Runs(runs.toList(), page.cursor()));
     }
 
     private Reply states(Call call) {
@@ -117,15 +133,14 @@ public final class RunsRoutes {
                         .map(rule -> context.store().countRuns(state, rule, MAX_COUNTED))
                         .toList())
                 .toList();
-        return Reply.json(200, Views.list(List.of(RunState.values()), null, state -> {
+        var items = Stream.of(RunState.values()).map(state -> {
             var counted =
                     counts.get(state.ordinal()).stream().map(Futures::await).toList();
             long count = counted.stream().mapToLong(Counted::count).sum();
-            return Json.object()
-                    .put("state", state.word())
-                    .put("count", Math.min(count, MAX_COUNTED))
-                    .put("more", count > MAX_COUNTED || counted.stream().anyMatch(Counted::more));
-        }));
+            var more = count > MAX_COUNTED || counted.stream().anyMatch(Counted::more);
+            return new StateCount(state, Math.min(count, MAX_COUNTED), more);
+        });
+        return Reply.json(200, new States(items.toList(), null));
     }
 
     /** The rules whose runs are counted; null stands for all. */
@@ -154,25 +169,24 @@ public final class RunsRoutes {
         filter.requireRule(found.run().rule());
         var message = Futures.await(
                 context.store().message(found.run().source(), found.run().message()));
-        var view = Views.run(found, message.map(LoggedMessage::message).orElse(null));
-        if (!found.run().state().ended()) {
-            Futures.await(context.store().openEach(id)).ifPresent(each -> {
-                if (each.branches() == null) {
-                    view.set("each", Views.each(each));
-                } else {
-                    view.set("branches", branches.progress(found, each));
-                }
-            });
-        }
-        if (found.run().state() == RunState.WAITING && found.run().wakeAt() == null) {
-            var gate = Futures.await(context.gateway().placeOf(found.run().shard(), id))
-                    .gate();
-            if (gate != null) {
-                view.set(
-                        "queuedAt",
-                        FlowViews.queuedAt(context.model(), found.run().rule(), gate));
-            }
-        }
-        return Reply.json(200, filter.run(found.run(), found.steps(), view));
+        var retained = message.map(LoggedMessage::message).orElse(null);
+        return Reply.json(200, new RunViews(filter).whole(found, retained, waits(found)));
+    }
+
+    private RunViews.Waits waits(RunWithSteps found) {
+        var run = found.run();
+        var each = run.state().ended()
+                ? null
+                : Futures.await(context.store().openEach(run.id())).orElse(null);
+        var gate = run.state() == RunState.WAITING && run.wakeAt() == null
+                ? Futures.await(context.gateway().placeOf(run.shard(), run.id()))
+                        .gate()
+                : null;
+        return new RunViews.Waits(
+                each == null || each.branches() != null
+                        ? null
+                        : new RunViews.Each(each.noun(), each.completed(), each.failed()),
+                each == null || each.branches() == null ? null : branches.progress(found, each),
+                gate == null ? null : FlowViews.queuedAt(context.model(), run.rule(), gate));
     }
 }

@@ -1,23 +1,31 @@
 package kontor.ingress.routes.operations;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.MessageBodies.Accepted;
+import kontor.ingress.bodies.OperationView;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
-import kontor.ingress.routes.Views;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.ScheduleView;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.ScheduleRow;
+import kontor.kernel.run.RunState;
+import kontor.kernel.text.TimeText;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /schedules}: lists the scheduled rules, and runs, pauses or resumes them. */
 public final class SchedulesRoutes {
@@ -26,6 +34,44 @@ public final class SchedulesRoutes {
 
     private final ApiContext context;
     private final IdempotentReplies replies;
+
+    @Schema(name = "Schedule")
+    record Schedule(
+            String rule,
+            String cron,
+            String zone,
+            @Nullable String next,
+            boolean paused,
+            List<OperationView> operations,
+            List<Tick> ticks,
+
+            @Schema("Ticks that passed while a run was in progress")
+            long skipped,
+
+            @Schema("The next five ticks") List<String> upcoming) {
+        static Schedule of(ScheduleView schedule, List<Store.Tick> ticks, long skipped, List<Instant> upcoming) {
+            return new Schedule(
+                    schedule.rule(),
+                    schedule.cron(),
+                    schedule.zone(),
+                    Bodies.time(schedule.next()),
+                    schedule.paused(),
+                    schedule.changes().stream()
+                            .map(one -> OperationView.of(one.paused() ? "pause" : "resume", one.by(), one.at()))
+                            .toList(),
+                    ticks.stream()
+                            .filter(tick -> tick.run() != null)
+                            .map(tick -> new Tick(TimeText.of(tick.tick()), tick.run(), tick.state()))
+                            .toList(),
+                    skipped,
+                    upcoming.stream().map(TimeText::of).toList());
+        }
+    }
+
+    record Tick(String tick, @Nullable String run, @Nullable RunState state) {}
+
+    @Schema(name = "Schedules", required = true)
+    record Schedules(List<Schedule> items, @Nullable String cursor) {}
 
     public SchedulesRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
@@ -37,21 +83,21 @@ public final class SchedulesRoutes {
                 Route.get(
                                 "/schedules",
                                 "Every schedule: its next tick, its last ticks and their runs",
-                                "Schedules",
+                                Schedules.class,
                                 this::list)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get(
                                 "/schedules/{rule}",
                                 "One schedule",
-                                "Schedule",
+                                Schedule.class,
                                 call -> Reply.json(200, view(requireSchedule(call), rows())))
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                operation("run", "Runs a schedule's rule now", 202, "Accepted", this::run),
-                operation("pause", "Pauses a schedule", 200, "Schedule", call -> pause(call, true)),
-                operation("resume", "Resumes a schedule", 200, "Schedule", call -> pause(call, false)));
+                operation("run", "Runs a schedule's rule now", 202, Accepted.class, this::run),
+                operation("pause", "Pauses a schedule", 200, Schedule.class, call -> pause(call, true)),
+                operation("resume", "Resumes a schedule", 200, Schedule.class, call -> pause(call, false)));
     }
 
-    private Route operation(String word, String summary, int status, String response, Route.Handler handler) {
+    private Route operation(String word, String summary, int status, Class<?> response, Route.Handler handler) {
         return Route.of(
                         "POST",
                         "/schedules/{rule}/" + word,
@@ -68,8 +114,9 @@ public final class SchedulesRoutes {
         var filter = new RoleFilter(context, call);
         var schedules = Futures.await(context.gateway().schedules()).stream()
                 .filter(one -> filter.seesRule(one.rule()))
+                .map(one -> view(one, rows))
                 .toList();
-        return Reply.json(200, Views.list(schedules, null, one -> view(one, rows)));
+        return Reply.json(200, new Schedules(schedules, null));
     }
 
     private Map<String, ScheduleRow> rows() {
@@ -78,22 +125,21 @@ public final class SchedulesRoutes {
         return rows;
     }
 
-    private ObjectNode view(ScheduleView schedule, Map<String, ScheduleRow> rows) {
+    private Schedule view(ScheduleView schedule, Map<String, ScheduleRow> rows) {
         var row = rows.get(context.model().firstNameOf(schedule.rule()));
-        var view = Views.schedule(schedule, row == null ? List.of() : row.ticks());
-        var upcoming = view.put("skipped", row == null ? 0 : row.skipped()).putArray("upcoming");
+        var upcoming = new ArrayList<Instant>();
         var rule = context.model().rule(schedule.rule());
         var next = schedule.next();
         if (next != null && rule != null && rule.listens() instanceof Listens.Ticks ticks) {
-            upcoming.add(Views.time(next));
-            ticks.cron().following(next, UPCOMING - 1).forEach(tick -> upcoming.add(Views.time(tick)));
+            upcoming.add(next);
+            upcoming.addAll(ticks.cron().following(next, UPCOMING - 1));
         }
-        return view;
+        return Schedule.of(schedule, row == null ? List.of() : row.ticks(), row == null ? 0 : row.skipped(), upcoming);
     }
 
     private Reply run(Call call) {
         var rule = requireSchedule(call).rule();
-        return Reply.json(202, Views.accepted(Futures.await(context.gateway().tickNow(rule, call.by()))));
+        return Reply.json(202, Accepted.of(Futures.await(context.gateway().tickNow(rule, call.by()))));
     }
 
     private Reply pause(Call call, boolean paused) {

@@ -5,19 +5,20 @@ import static kontor.kernel.access.Permission.Operation.READ;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import kontor.ingress.access.Keys;
 import kontor.ingress.access.OidcClient;
 import kontor.ingress.access.Principal;
+import kontor.ingress.bodies.Bodies;
+import kontor.ingress.bodies.Bodies.AnyObject;
+import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.JsonMembers;
-import kontor.ingress.routes.Views;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
@@ -49,6 +50,15 @@ public final class SignInRoutes {
     private final Keys keys;
     private final @Nullable OidcClient provider;
 
+    @Schema(name = "Caller")
+    record Caller(
+            @Nullable String name,
+            String kind,
+            @Nullable String expiresAt,
+            List<String> roles,
+            List<String> permissions,
+            List<String> areas) {}
+
     public SignInRoutes(ApiContext context, Keys keys, @Nullable OidcClient provider) {
         this.context = context;
         this.keys = keys;
@@ -57,9 +67,9 @@ public final class SignInRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/auth", "Whether people can sign in", "AnyObject", _ -> options())
+                Route.get("/auth", "Whether people can sign in", AnyObject.class, _ -> options())
                         .needs(RequiredAccess.NO_CREDENTIAL),
-                Route.get("/auth/me", "The caller, with its roles and permissions", "Caller", this::me)
+                Route.get("/auth/me", "The caller, with its roles and permissions", Caller.class, this::me)
                         .needs(RequiredAccess.ANY_CALLER),
                 post("/auth/start", "Begins a sign-in with OpenID Connect", this::start)
                         .needs(RequiredAccess.NO_CREDENTIAL),
@@ -70,7 +80,8 @@ public final class SignInRoutes {
     }
 
     private static Route post(String pattern, String summary, Route.Handler handler) {
-        return Route.of("POST", pattern, new Route.Doc(summary, List.of(), "AnyObject", 200, "AnyObject"), handler);
+        return Route.of(
+                "POST", pattern, new Route.Doc(summary, List.of(), AnyObject.class, 200, AnyObject.class), handler);
     }
 
     private Reply options() {
@@ -79,19 +90,19 @@ public final class SignInRoutes {
 
     private Reply me(Call call) {
         var caller = Objects.requireNonNull(call.principal());
-        var view = Json.object()
-                .put("name", caller.name())
-                .put("kind", caller.kind().name().toLowerCase(Locale.ROOT))
-                .put("expiresAt", Views.time(caller.expiresAt()));
-        caller.roles().forEach(view.putArray("roles")::add);
-        var permissions = view.putArray("permissions");
-        context.settings().access().roles().permissions(caller.roles()).forEach(one -> permissions.add(one.toString()));
-        AREAS.keySet().stream()
-                .filter(area ->
-                        AREAS.getOrDefault(area, RequiredAccess.ADMINISTER).isMetBy(call.rights(), ""))
-                .sorted()
-                .forEach(view.putArray("areas")::add);
-        return reply(view);
+        var permissions = context.settings().access().roles().permissions(caller.roles()).stream()
+                .map(Permission::toString);
+        var areas = AREAS.entrySet().stream()
+                .filter(area -> area.getValue().isMetBy(call.rights(), ""))
+                .map(Map.Entry::getKey)
+                .sorted();
+        return reply(new Caller(
+                caller.name(),
+                Json.wireName(caller.kind()),
+                Bodies.time(caller.expiresAt()),
+                caller.roles(),
+                permissions.toList(),
+                areas.toList()));
     }
 
     private Reply start(Call call) {
@@ -145,7 +156,7 @@ public final class SignInRoutes {
         throw Refusal.at(Code.BODY_MISFIT, "", "expected an object");
     }
 
-    private static Reply reply(ObjectNode body) {
+    private static Reply reply(Object body) {
         return Reply.json(200, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import kontor.ingress.bodies.Bodies;
 import kontor.ingress.routes.entities.HistoryRoutes.Fold;
 import kontor.kernel.entity.Decision;
 import kontor.kernel.entity.Entities;
@@ -15,6 +16,7 @@ import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.message.Cause;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.NounModel;
@@ -48,7 +50,7 @@ class FoldTest {
     private ObjectNode fold(EntityState stored) {
         var fold = new Fold(INVOICE, false);
         events.forEach(fold::next);
-        return fold.report(stored, stored);
+        return Bodies.tree(fold.report(stored, stored));
     }
 
     @Test
@@ -89,5 +91,32 @@ class FoldTest {
         invoiceIsPaid();
         events.removeLast();
         assertThat(fold(state).path("matches").asBoolean()).isFalse();
+    }
+
+    @Test
+    void historyShowsEachChangeAndItsCause() {
+        var cause = new Cause(
+                "m-1",
+                "Customer.signup",
+                "r-1",
+                "Acme.signup",
+                0,
+                null,
+                "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-00");
+        var change = (ObjectNode) Json.parse("{\"status\":\"paid\"}");
+        var event = new EntityEvent(
+                2,
+                Instant.parse("2026-11-01T00:00:00Z"),
+                EntityEvent.Kind.UPDATED,
+                change,
+                cause,
+                new StepKey("r-1", 0, "x"),
+                "h2");
+        assertThat(Json.parse(Bodies.text(HistoryRoutes.Entry.of(INVOICE, event))))
+                .isEqualTo(Json.parse("""
+                {"version":2,"time":"2026-11-01T00:00:00.000Z","event":"Invoice.updated","change":{"status":"paid"},"by":null,
+                 "cause":{"event":"m-1","type":"Customer.signup","run":"r-1","rule":"Acme.signup","step":0,"by":null,
+                  "trace":"0af7651916cd43dd8448eb211c80319c"},
+                 "hash":"h2"}"""));
     }
 }

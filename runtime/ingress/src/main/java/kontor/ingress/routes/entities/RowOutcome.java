@@ -1,0 +1,52 @@
+package kontor.ingress.routes.entities;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import kontor.ingress.bodies.Omitted;
+import kontor.ingress.bodies.Schema;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Problem;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** The outcome of one row of an import. */
+@Schema(required = true)
+record RowOutcome(
+        @Nullable String id,
+        Kind outcome,
+        @Omitted @Nullable Long version,
+        @Omitted @Nullable String code,
+        @Omitted @Nullable String detail,
+        @Omitted @Nullable List<Problem> errors,
+
+        @Schema("By unique field, the id that has the value") @Omitted @Nullable
+        Map<String, String> takenBy,
+
+        @Schema("In a dry run: the rule of each run that would start") @Omitted @Nullable
+        List<String> rules,
+
+        @Schema("The unique fields whose value the entity gives up") @Omitted @Nullable
+        List<String> frees) {
+    enum Kind {
+        CREATED,
+        CHANGED,
+        UNCHANGED,
+        REFUSED
+    }
+
+    static RowOutcome taken(String id, Kind kind, long version, @Nullable List<String> rules, List<String> frees) {
+        return new RowOutcome(id, kind, version, null, null, null, null, rules, frees.isEmpty() ? null : frees);
+    }
+
+    static RowOutcome refused(
+            JsonNode row,
+            KontorException refusal,
+            @Nullable Map<String, String> takenBy,
+            @Nullable List<String> rules) {
+        var id = row.path("id").asText(null);
+        var errors = refusal instanceof Refusal withProblems ? withProblems.problems() : null;
+        return new RowOutcome(
+                id, Kind.REFUSED, null, refusal.code(), refusal.getMessage(), errors, takenBy, rules, null);
+    }
+}
