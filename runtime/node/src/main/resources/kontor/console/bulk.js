@@ -1,32 +1,12 @@
 // One operation on many runs: on the selected ones, or on all that match the filter.
 
 import { useRef, useState } from "./lib/hooks.js";
-import { encode, get, post } from "./api.js";
+import { get } from "./api.js";
+import { operate } from "./operations.js";
 import { Failure, h } from "./ui.js";
 
 const AT_ONCE = 8;
 const PAGE = 500;
-
-export const operate = (id, word) => post(`/runs/${encode(id)}/${word}`);
-
-/** Returns the operations that a run's state allows. The node refuses any other. */
-export function allowed(state) {
-  switch (state) {
-    case "refused":
-      return ["retry"];
-    case "failed":
-    case "retrying":
-    case "blocked":
-      return ["retry", "cancel"];
-    case "sleeping":
-    case "waiting":
-      return ["wake", "cancel"];
-    case "running":
-      return ["cancel"];
-    default:
-      return [];
-  }
-}
 
 async function* all(filter) {
   let cursor = null;

@@ -1,9 +1,10 @@
 import { useState } from "./lib/hooks.js";
 import { encode, get } from "./api.js";
-import { inItsPlace, isInBatch, queuedAt } from "./flow.js";
-import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
-import { Bulk, allowed, operate } from "./bulk.js";
+import { inItsPlace, queuedAt } from "./flow.js";
+import { Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
+import { Bulk } from "./bulk.js";
 import { Cause } from "./events.js";
+import { buttons, offered } from "./operations.js";
 import { counted, runStates } from "./overview.js";
 import { Release, useReleases } from "./releases.js";
 
@@ -16,7 +17,7 @@ function States({ counts, state, rule, release }) {
 }
 
 export function RunList({ query }) {
-  const [chosen, setChosen] = useState(new Set());
+  const [chosen, setChosen] = useState(new Map());
   const [every, setEvery] = useState(false);
   const { state = "", rule = "", release = "" } = query;
   const pages = usePages([state, rule, release]);
@@ -24,43 +25,44 @@ export function RunList({ query }) {
   const { data: counts } = useLoad((signal) => runStates(rule, signal), [rule], 3000);
   const { data: rules } = useLoad((signal) => get("/rules", {}, signal), []);
   const { data: releases } = useReleases();
-  const choose = (ids) => {
-    setChosen(ids);
+  const choose = (runs) => {
+    setChosen(runs);
     setEvery(false);
   };
-  const toggle = (id) => {
-    const next = new Set(chosen);
-    if (!next.delete(id)) next.add(id);
+  const toggle = (run) => {
+    const next = new Map(chosen);
+    if (!next.delete(run.id)) next.set(run.id, run);
     choose(next);
   };
   const items = data?.items || [];
   const all = items.length > 0 && items.every((run) => chosen.has(run.id));
-  const words = state ? allowed(state) : ["retry", "wake", "cancel"];
+  // A run that was chosen on another page counts as it was then.
+  const words = offered([...chosen.values()].map((run) => items.find((one) => one.id === run.id) ?? run));
   const done = () => {
-    choose(new Set());
+    choose(new Map());
     reload();
   };
   return h(
     Page,
-    { title: "Runs", actions: words.length ? h(Bulk, { ids: every ? null : chosen, filter: { state, rule, release }, words, onDone: done }) : null },
+    { title: "Runs", actions: h(Bulk, { ids: every ? null : new Set(chosen.keys()), filter: { state, rule, release }, words, onDone: done }) },
     h(States, { counts, state, rule, release }),
     h(
       "div",
       { class: "filters" },
-      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Set()), (location.hash = link.runs(e.target.value, state, release))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
-      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Set()), (location.hash = link.runs(rule, state, e.target.value))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
+      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Map()), (location.hash = link.runs(e.target.value, state, release))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
+      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, e.target.value))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
       all && state && (data.cursor || pages.cursor) ? h("button", { "aria-pressed": String(every), onClick: () => setEvery(!every) }, `All that are ${state}, not only these ${items.length}`) : null,
     ),
     h(Failure, { error }),
     h(Table, {
       columns: [
-        { title: h("input", { type: "checkbox", "aria-label": "Choose all", checked: all, onChange: (e) => choose(new Set(e.target.checked ? items.map((run) => run.id) : [])) }) },
+        { title: h("input", { type: "checkbox", "aria-label": "Choose all", checked: all, onChange: (e) => choose(new Map(e.target.checked ? items.map((run) => [run.id, run]) : [])) }) },
         { title: "Rule" }, { title: "State" }, { title: "Event" }, { title: "About" }, { title: "Started" }, { title: "Resumes" }, { title: "Release" }, { title: "Attempts", class: "right" },
       ],
       rows: items.map((run) => ({
         key: run.id,
         cells: [
-          h("input", { type: "checkbox", "aria-label": `Choose ${run.id}`, checked: chosen.has(run.id), onChange: () => toggle(run.id) }),
+          h("input", { type: "checkbox", "aria-label": `Choose ${run.id}`, checked: chosen.has(run.id), onChange: () => toggle(run) }),
           h("div", null, h("a", { href: link.run(run.id) }, run.rule), run.error ? h("div", { class: "why", title: run.error.detail }, h("code", null, run.error.code), " ", short(run.error.detail || "", 90)) : null),
           h(State, { state: run.state }),
           h("a", { href: link.event(run.event) }, run.type),
@@ -115,10 +117,6 @@ export function RunPage({ id }) {
   const { data: run, error, reload } = useLoad((signal) => get(`/runs/${encode(id)}`, {}, signal), [id], 1500);
   const { data: releases } = useReleases();
   if (!run) return h(Page, { title: "Run" }, h(Failure, { error }));
-  const may = (word) => async () => {
-    await operate(id, word);
-    reload();
-  };
   const from = Math.min(new Date(run.startedAt), ...run.steps.map((step) => new Date(step.startedAt)));
   const to = Math.max(run.endedAt ? new Date(run.endedAt) : 0, ...run.steps.map((step) => (step.endedAt ? new Date(step.endedAt) : Date.now())), from + 1);
   const facts = [
@@ -146,18 +144,7 @@ export function RunPage({ id }) {
   ];
   return h(
     Page,
-    {
-      title: run.rule,
-      actions: [
-        ["failed", "refused", "retrying", "blocked"].includes(run.state) ? h(Action, { label: "Retry", kind: "primary", run: may("retry") }) : null,
-        run.state === "sleeping" || (run.state === "waiting" && run.wakeAt) ? h(Action, { label: "Wake", kind: "primary", run: may("wake") }) : null,
-        releases && run.release !== releases.running && !["running", "completed", "cancelled"].includes(run.state)
-          ? h(Action, { label: "Move to newest", ask: "Continue with the newest code, although the recorded steps had different values?", run: may("retry?newest=true") })
-          : null,
-        run.state === "failed" || (run.state === "refused" && isInBatch(run)) ? h(Action, { label: isInBatch(run) ? "Take out of batch" : "Dismiss", run: may("cancel") }) : null,
-        ["completed", "failed", "refused", "cancelled"].includes(run.state) ? null : h(Action, { label: "Cancel", kind: "danger", ask: "Cancel this run at its next step?", run: may("cancel") }),
-      ],
-    },
+    { title: run.rule, actions: buttons(run, releases, reload) },
     h(Failure, { error }),
     run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail) : null,
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kontor.node.access.Caller;
 import kontor.node.access.Office;
 import kontor.node.access.Office.Cell;
 import kontor.node.access.UsesOffice;
@@ -122,6 +123,27 @@ class ConsoleRolesTest {
         Assertions.assertThat(office.root().get("/keys").each("name")).doesNotContain("admin@example.com");
         Assertions.assertThat(office.root().get("/events?type=Usage.track").text())
                 .contains("\"by\":\"clerk@example.com\"");
+    }
+
+    @Test
+    void aRunHasButtonsOnlyForThoseWhoMayOperateIt() {
+        var sleeping = "/runs?state=sleeping&rule=AcmeAnalytics.Lifecycle.trialOver";
+        Caller.await(() -> !office.root().get(sleeping).each("id").isEmpty());
+        var buttons = Map.of("reader", new String[] {}, "operate", new String[] {"Wake", "Cancel"});
+        buttons.forEach((role, expected) -> {
+            try (var window = console.open(office.url())) {
+                var page = window.page();
+                page.navigate("/#" + sleeping);
+                page.getByLabel("Or use a key").fill(office.as(role).key());
+                button(page, "Enter").click();
+                page.locator("tbody input").first().check();
+                assertThat(page.locator("main .actions button")).containsText(expected);
+                assertThat(page.locator("main .actions button")).hasCount(expected.length);
+                page.locator("tbody a").first().click();
+                assertThat(page.locator("dl.facts .state")).hasText("sleeping");
+                assertThat(page.locator("main .action button")).hasText(expected);
+            }
+        });
     }
 
     @Test

@@ -139,6 +139,19 @@ class ConsoleStoryTest {
     }
 
     @Test
+    void aFailedRunIsDismissedAndThenHasNoButtons() {
+        var run = run(console.signup(fresh("print"), "Ada", "print"), "Desk.print");
+        console.await("/runs/" + run, "/state", "failed");
+        try (var window = console.open()) {
+            var page = window.go("runs/" + run);
+            assertThat(page.locator("main .action button")).hasText(new String[] {"Retry", "Dismiss"});
+            button(page, "Dismiss").click();
+            assertThat(page.locator("dl.facts .state")).hasText("cancelled");
+            assertThat(page.locator("main .action button")).hasCount(0);
+        }
+    }
+
+    @Test
     void failedRunsAreRetriedTogether() {
         var first = fresh("print");
         var second = fresh("print");
