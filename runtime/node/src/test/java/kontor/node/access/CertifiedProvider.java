@@ -8,10 +8,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import kontor.node.Npm;
 
 /** npm's {@code oidc-provider} in a process of its own, with the issuers of {@code serve.js}. */
 final class CertifiedProvider implements AutoCloseable {
@@ -21,21 +20,11 @@ final class CertifiedProvider implements AutoCloseable {
     /** Never called: the browser stops when it is sent there. */
     static final String CONSOLE = "https://console.invalid/";
 
-    private static final Path SOURCES = Path.of("src/test/js/identity-providers");
-
     private final Process process;
     private final String url;
 
     CertifiedProvider(Path folder) throws IOException, InterruptedException {
-        for (var name : List.of("package.json", "package-lock.json", "serve.js")) {
-            Files.copy(SOURCES.resolve(name), folder.resolve(name));
-        }
-        var npm = new ProcessBuilder("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund")
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        var said = new String(npm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(npm.waitFor()).as(said).isZero();
+        Npm.install("identity-providers", folder);
         var log = folder.resolve("provider.log");
         process = new ProcessBuilder("node", "serve.js", SECRET, CONSOLE)
                 .directory(folder.toFile())
