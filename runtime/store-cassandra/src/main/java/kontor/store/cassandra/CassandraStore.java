@@ -46,13 +46,11 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
     private final CqlSession session;
-    private final Cql cql;
     private final boolean ownsSession;
     private final CassandraMetrics metrics;
     private final Retries retries = new Retries();
     private final PendingWrites pendingWrites = new PendingWrites();
     private final PendingEntityWrites pendingEntityWrites = new PendingEntityWrites();
-    private final NounTables nouns;
     private final ShardLogs logs;
     private final PlainJournal journal;
     private final Backend backend;
@@ -73,10 +71,8 @@ public final class CassandraStore extends BackendStore implements JournalStore {
             boolean createsSchema) {
 
         this.session = session;
-        this.cql = cql;
         this.ownsSession = ownsSession;
         this.metrics = metrics;
-        this.nouns = nouns;
         this.logs = new ShardLogs(
                 new CassandraLog(cql, new EntryApplier(cql, ShardTables.ALL), metrics),
                 shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),

@@ -1,8 +1,6 @@
 package kontor.store.sql;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -82,15 +80,12 @@ public final class RowQuery {
                 : Sql.of(expression, " > ", Sql.value(key));
     }
 
-    /** Returns the place of a row of {@link #keys}. */
-    public static Place place(ResultSet row, int sorts) throws SQLException {
-        var keys = new ArrayList<JsonNode>();
-        for (int i = 0; i < sorts; i++) {
-            var key = row.getObject(3 + i);
-            // A double is wrapped, so that it is not decoded as a long.
-            keys.add(Json.of(key instanceof Double number ? List.of(number.toString()) : key));
-        }
-        return new Place(keys, row.getString(2));
+    /** Returns the place of a row with these sort keys. */
+    public static Place place(List<@Nullable Object> keys, String id) {
+        var json = new ArrayList<JsonNode>();
+        // A double is wrapped, so that it is not decoded as a long.
+        keys.forEach(key -> json.add(Json.of(key instanceof Double number ? List.of(number.toString()) : key)));
+        return new Place(json, id);
     }
 
     private static @Nullable Object key(JsonNode json) {

@@ -1,18 +1,16 @@
 package kontor.ingress.routes.entities;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import kontor.kernel.backend.Cursors;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Matching;
+import kontor.kernel.where.RowOrder.Place;
 import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -43,16 +41,20 @@ final class ShortCursors {
     @Nullable
     String shorten(Page<EntityRow> page) {
         var cursor = page.cursor();
-        if (cursor == null || cursor.length() < LONG_CURSOR || !(decoded(cursor) instanceof ArrayNode keys)) {
+        if (cursor == null || cursor.length() < LONG_CURSOR) {
+            return cursor;
+        }
+        Place place;
+        try {
+            place = Cursors.place(cursor, sorts.size());
+        } catch (KontorException e) {
+            // The cursor of a sort by personal values has another form.
             return cursor;
         }
         var at = Json.object().put("at", page.items().getLast().entity().version());
-        for (int i = 0; i < sorts.size(); i++) {
-            if (keys.get(i).isTextual() && keys.get(i).textValue().length() > LONG_TEXT) {
-                keys.set(i, at);
-            }
-        }
-        return PREFIX + encoded(keys);
+        var keys = place.keys().stream()
+                .map(key -> key.isTextual() && key.textValue().length() > LONG_TEXT ? at : key);
+        return PREFIX + Cursors.of(new Place(keys.toList(), place.id()));
     }
 
     /** Returns the store's cursor for a client's. Refused (KON-3422) if it belongs to another list. */
@@ -61,37 +63,17 @@ final class ShortCursors {
         if (given == null || !given.startsWith(PREFIX)) {
             return given;
         }
-        if (!(decoded(given.substring(PREFIX.length())) instanceof ArrayNode keys) || keys.size() != sorts.size() + 1) {
-            throw refused();
-        }
-        var id = keys.get(sorts.size()).asText();
+        var place = Cursors.place(given.substring(PREFIX.length()), sorts.size());
+        var keys = new ArrayList<>(place.keys());
         for (int i = 0; i < sorts.size(); i++) {
             if (keys.get(i).isObject()) {
-                var entity = versions.apply(id, keys.get(i).path("at").asLong());
+                var entity = versions.apply(place.id(), keys.get(i).path("at").asLong());
                 if (!entity.exists()) {
-                    throw refused();
+                    throw Cursors.foreign();
                 }
-                keys.set(i, Matching.value(entity, id, sorts.get(i).field()));
+                keys.set(i, Matching.value(entity, place.id(), sorts.get(i).field()));
             }
         }
-        return encoded(keys);
-    }
-
-    private static String encoded(JsonNode keys) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Json.bytes(keys));
-    }
-
-    private static @Nullable JsonNode decoded(String cursor) {
-        try {
-            return Json.parseOwn(new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException | KontorException e) {
-            return null;
-        }
-    }
-
-    private static KontorException refused() {
-        return new KontorException(
-                Code.FOREIGN_CURSOR,
-                "the cursor does not belong to this list; pass the 'cursor' of the previous page, with the same sort");
+        return Cursors.of(new Place(keys, place.id()));
     }
 }

@@ -44,6 +44,8 @@ class ShortCursorsTest {
         var page = page("call back", "k", "t-1");
         assertThat(cursors.shorten(page)).isEqualTo(page.cursor());
         assertThat(cursors.expand(page.cursor())).isEqualTo(page.cursor());
+        var personal = "3." + "t".repeat(1_000);
+        assertThat(cursors.shorten(new Page<>(page.items(), personal))).isEqualTo(personal);
         assertThat(cursors.expand(null)).isNull();
     }
 

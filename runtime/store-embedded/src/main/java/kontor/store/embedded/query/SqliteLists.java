@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,8 +231,8 @@ public final class SqliteLists implements ListRows {
         var table = nouns.get(noun);
         return listReaders.scan(true, db -> {
             var sql = RowQuery.keys(new SqliteDialect(db, table), where, sort, after, page.most());
-            var found = db.listDynamic(
-                    sql.text(), row -> Map.entry(row.getLong(1), RowQuery.place(row, sort.size())), sql.values());
+            var found =
+                    db.listDynamic(sql.text(), row -> Map.entry(row.getLong(1), place(row, sort.size())), sql.values());
             for (int from = 0; from < found.size(); ) {
                 var some = found.subList(from, Math.min(found.size(), from + page.room()));
                 var rows = EntityQueries.rows(
@@ -244,6 +245,14 @@ public final class SqliteLists implements ListRows {
                 from += some.size();
             }
         });
+    }
+
+    private static Place place(ResultSet row, int sorts) throws SQLException {
+        var keys = new ArrayList<@Nullable Object>();
+        for (int i = 0; i < sorts; i++) {
+            keys.add(row.getObject(3 + i));
+        }
+        return RowQuery.place(keys, row.getString(2));
     }
 
     @Override

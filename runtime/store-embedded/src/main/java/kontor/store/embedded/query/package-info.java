@@ -1,5 +1,5 @@
 /**
- * Reads of shards, messages, runs and entities, and the translation of filters and sorts into SQL. Begin with {@link ReaderPool},
+ * Reads of shards, messages, runs and entities, and SQLite's dialect for filters and sorts. Begin with {@link ReaderPool},
  * which runs them.
  */
 @NullMarked
