@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-compatibility</artifactId>
-  <description>Keeps the libraries and interfaces of earlier releases, and compares today's libraries with them.</description>
+  <description>Keeps the classes and interfaces of earlier releases, and compares today's classes with them.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -19,6 +19,11 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-cli</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-testkit</artifactId>

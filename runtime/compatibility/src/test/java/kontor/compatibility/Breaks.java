@@ -14,6 +14,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.CtClass;
@@ -22,6 +23,10 @@ import javassist.NotFoundException;
 
 /** Finds the changes of public and protected API after which a program no longer links or no longer compiles. */
 final class Breaks {
+    /** The packages that the releases have declared internal. */
+    private static final Pattern INTERNAL = Pattern.compile(
+            "kontor\\.(store\\.embedded|store\\.cassandra|node\\.cli|ingress(?!\\.access\\.))\\.[a-z].*");
+
     private Breaks() {}
 
     /** Returns a line for each such change. */
@@ -35,6 +40,8 @@ final class Breaks {
                 .compare(archives(older), archives(newer)).stream()
                         .filter(type ->
                                 type.getOldClass().map(Breaks::isVisible).orElse(false))
+                        .filter(type ->
+                                !INTERNAL.matcher(type.getFullyQualifiedName()).matches())
                         .flatMap(type -> of(type).stream())
                         .sorted()
                         .toList();
@@ -71,6 +78,13 @@ final class Breaks {
         var name = type.getFullyQualifiedName();
         var lines = new ArrayList<String>();
         add(lines, name, type);
+        // A class that is not abstract has compiled, so it inherits the method; japicmp does not look in new
+        // superclasses.
+        if (type.getNewClass()
+                .filter(now -> !Modifier.isAbstract(now.getModifiers()))
+                .isPresent()) {
+            lines.remove(name + ": " + JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE);
+        }
         add(lines, name + " extends", type.getSuperclass());
         type.getInterfaces().forEach(one -> add(lines, name + " implements " + one.getFullyQualifiedName(), one));
         visible(type.getFields()).forEach(one -> add(lines, name + "." + one.getName(), one));

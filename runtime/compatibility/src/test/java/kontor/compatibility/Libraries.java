@@ -11,19 +11,36 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import kontor.connectors.fetch.FetchSettings;
+import kontor.ingress.Ingress;
 import kontor.kernel.Limits;
+import kontor.node.KontorNode;
+import kontor.node.Main;
+import kontor.pekko.Routed;
 import kontor.sdk.Business;
+import kontor.store.cassandra.CassandraStore;
+import kontor.store.embedded.EmbeddedStore;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.PersonalStore;
 import kontor.testkit.Rehearsal;
 
-/** The jars of sdk, kernel and testkit in one version. */
+/** Kontor's jars in one version. */
 record Libraries(List<Path> jars) {
     private static final Path RELEASED = Path.of("released");
-    /** A class of each library. */
-    private static final List<Class<?>> MEMBERS = List.of(Business.class, Limits.class, Rehearsal.class);
-
-    Libraries {
-        assertThat(jars).as("the jars of sdk, kernel and testkit").hasSameSizeAs(MEMBERS);
-    }
+    /** A class of each module. */
+    private static final List<Class<?>> MEMBERS = List.of(
+            Business.class,
+            Limits.class,
+            Rehearsal.class,
+            JournalStore.class,
+            PersonalStore.class,
+            EmbeddedStore.class,
+            CassandraStore.class,
+            Routed.class,
+            Ingress.class,
+            FetchSettings.class,
+            KontorNode.class,
+            Main.class);
 
     /** The names of the earlier releases. */
     static List<String> releases() throws IOException {
@@ -35,10 +52,20 @@ record Libraries(List<Path> jars) {
         }
     }
 
+    /** The sdk, kernel and testkit of a release. */
     static Libraries released(String release) throws IOException {
         try (var files = Files.list(RELEASED.resolve(release).resolve("libraries"))) {
-            return new Libraries(files.sorted().toList());
+            var jars = files.sorted().toList();
+            assertThat(jars).as("the jars of sdk, kernel and testkit").hasSize(3);
+            return new Libraries(jars);
         }
+    }
+
+    /** The libraries of a release, and the other classes of its node. */
+    static Libraries releasedWithNode(String release) throws IOException {
+        var jars = new ArrayList<>(released(release).jars());
+        jars.add(RELEASED.resolve(release).resolve("node.jar"));
+        return new Libraries(jars);
     }
 
     /** The libraries of this build. Before Maven's package phase they are folders, which are packed into {@code scratch}. */

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program that was written against sdk, kernel and testkit of an earlier release still links and compiles. */
+/** A program that was written against the classes of an earlier release still links and compiles. */
 class LibrariesTest {
     @Test
     void theLibrariesHaveAllThatEarlierReleasesHad(@TempDir Path scratch) throws IOException {
         var built = Libraries.built(scratch);
         assertThat(Libraries.releases())
                 .contains("1aa8919", "fae7243")
-                .allSatisfy(release -> assertThat(Breaks.between(Libraries.released(release), built))
+                .allSatisfy(release -> assertThat(Breaks.between(Libraries.releasedWithNode(release), built))
                         .as("changes that break programs written against %s", release)
                         .isEmpty());
     }

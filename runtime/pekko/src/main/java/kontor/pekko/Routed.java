@@ -64,7 +64,12 @@ public sealed interface Routed {
             String run,
             Operation operation,
             @Nullable String by,
-            ActorRef<Object> replyTo) implements ForFront {}
+            ActorRef<Object> replyTo) implements ForFront {
+        /** An operation by nobody in particular. */
+        public Operate(int shard, String run, Operation operation, ActorRef<Object> replyTo) {
+            this(shard, run, operation, null, replyTo);
+        }
+    }
 
     /** Starts the shard actor if necessary. It replies to {@code replyTo}, if given, once it is up. */
     record Ping(int shard, @Nullable ActorRef<Boolean> replyTo) implements ForFront {}

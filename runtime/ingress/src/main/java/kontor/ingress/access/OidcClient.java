@@ -52,7 +52,17 @@ public final class OidcClient {
      * @param hindrances what may keep the person from a role
      */
     public record Person(
-            String name, Predicate<String> isNamed, List<String> roles, List<String> groups, List<String> hindrances) {}
+            String name, Predicate<String> isNamed, List<String> roles, List<String> groups, List<String> hindrances) {
+        /** A person whom a role's {@code people} can mean only by a verified name. */
+        public Person(String name, boolean verified, List<String> roles, List<String> groups) {
+            this(name, entry -> verified && entry.equalsIgnoreCase(name), roles, groups, List.of());
+        }
+
+        /** Returns whether the provider vouches for the name: people may enter any mail address. */
+        public boolean verified() {
+            return isNamed.test(name);
+        }
+    }
 
     /** Refused with KON-1660 if the settings are unsafe. */
     public OidcClient(OidcSettings settings, InstantSource clock) {

@@ -12,6 +12,8 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that a node needs from a store in addition to the kernel's port. */
@@ -34,7 +36,9 @@ public interface JournalStore extends Store, AutoCloseable {
     CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit);
 
     /** Migrates the tables of an open store to these nouns, just as opening it with them would. Blocks. */
-    void adopt(Collection<NounModel> nouns);
+    default void adopt(Collection<NounModel> nouns) {
+        throw unable("change its tables while it is open");
+    }
 
     /** Adopts the nouns of a model. A store that encrypts personal data also needs the model's verbs. */
     default void adopt(Model model) {
@@ -53,10 +57,18 @@ public interface JournalStore extends Store, AutoCloseable {
     }
 
     /** Returns the nouns that have tables, whichever nouns the store was opened with. */
-    CompletionStage<List<String>> storedNouns();
+    default CompletionStage<List<String>> storedNouns() {
+        return CompletableFuture.failedStage(unable("list its tables"));
+    }
 
     /** Returns a page of the rows of one of the {@link #storedNouns}, with a member for every column. */
-    CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor);
+    default CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
+        return CompletableFuture.failedStage(unable("read rows without their noun"));
+    }
+
+    private static KontorException unable(String task) {
+        return new KontorException(Code.NOT_SUPPORTED, "this store cannot " + task);
+    }
 
     /** Returns the shards that have written a record. */
     CompletionStage<List<Integer>> shards();
