@@ -137,7 +137,9 @@ class ErrorsTest {
     private static boolean isSource(Path file) {
         var path = file.toString().replace('\\', '/');
         // The contracts are tests: they pin the texts, and invent codes of their own.
-        return path.contains("/src/main/java/") && path.endsWith(".java") && !path.contains("/testkit/contract/");
+        return path.contains("/src/main/java/")
+                && path.endsWith(".java")
+                && !path.matches(".*/(testkit/|store-)contract/.*");
     }
 
     private static void collect(String text, TreeSet<String> codes) {

@@ -64,7 +64,7 @@ class StyleTest {
         }
 
         boolean isTest() {
-            return path.contains("/src/test/") || path.startsWith("runtime/testkit/");
+            return path.contains("/src/test/") || path.matches("runtime/(testkit|store-contract)/.*");
         }
 
         /** The command line and the benchmarks print for a user at a terminal. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the script of {@code kontor completion} by asking bash what it would offer after the tab key. */
-@Tag("when-node-changes")
+@Tag("when-cli-changes")
 class CompletionTest {
     // Does what bash does on the tab key: finds the command's completion function and passes it the words.
     private static final String TAB = """

@@ -11,9 +11,9 @@ import java.util.Map;
 import kontor.node.change.Operator;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
+import kontor.node.process.UsesCluster;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,7 @@ class ReadJournalIT {
     }
 
     @Test
-    @Tag("cluster")
+    @UsesCluster
     void theSameProgramsReadCassandra() throws IOException {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

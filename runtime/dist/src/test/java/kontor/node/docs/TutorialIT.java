@@ -18,6 +18,7 @@ import kontor.node.docs.Document.Block;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * repeated until it sees what is promised; {@code stays} belongs to a second terminal, whose command keeps running
  * until {@code ^C}; {@code dependencies} is added to the pom. Port 8080 is replaced by a free one.
  */
+@Order(1) // Nearly the longest test of the module.
 class TutorialIT {
     private static final Duration LOOKING = Patience.LONG;
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import kontor.node.change.ClinicYear;
 import kontor.node.change.Operator;
 import kontor.testkit.cassandra.CassandraServer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,7 +66,7 @@ class ClinicYearIT {
     }
 
     @Test
-    @Tag("cluster")
+    @UsesCluster
     void threeNodesAreUpdatedInTurnUnderLoad() throws IOException {
         var year = new ClinicYear(folder);
         var jar = year.firstJar();

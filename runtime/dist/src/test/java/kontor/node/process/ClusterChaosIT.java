@@ -27,7 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -38,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes and a Cassandra as processes, under load; what can fail fails. After each fault, every entry that was acknowledged,
  * and every effect of it, is there once.
  */
-@Tag("cluster")
+@UsesCluster
+@Order(0) // The longest test of the module.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterChaosIT {

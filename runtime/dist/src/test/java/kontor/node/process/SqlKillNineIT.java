@@ -26,7 +26,6 @@ import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,7 +113,7 @@ class SqlKillNineIT {
     }
 
     @Test
-    @Tag("cluster")
+    @UsesCluster
     @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void aClusterLosesANode() throws Exception {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {

@@ -62,6 +62,7 @@ class WebhooksKillNineIT {
     }
 
     @Test
+    @UsesCluster
     @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
     void inACluster() throws IOException {
         configuration();
