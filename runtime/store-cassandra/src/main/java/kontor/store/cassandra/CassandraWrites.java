@@ -2,11 +2,11 @@ package kontor.store.cassandra;
 
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.Limits;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
-import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.NounTables;
 import kontor.store.cassandra.log.CassandraLog;
 import kontor.store.cassandra.log.CassandraMetrics;
@@ -40,7 +40,7 @@ record CassandraWrites(
 
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
-        return Cql.catching(() -> {
+        return Parallel.catching(() -> {
             var written = writeToLog(shard, epoch, write);
             return write instanceof Stored stored ? ofEntities.add(stored.noun(), stored.id(), written) : written;
         });

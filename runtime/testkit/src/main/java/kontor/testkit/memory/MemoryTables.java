@@ -11,7 +11,6 @@ final class MemoryTables {
     final RunRows runs = new RunRows();
     final StoredEntities entities = new StoredEntities();
     final SlotRows slots = new SlotRows();
-
     final int shards;
 
     MemoryTables(int shards) {

@@ -34,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -199,15 +198,6 @@ public final class Cql {
     /** Quotes the name of a table or column, which Cassandra might otherwise fold to lower case or refuse. */
     public static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
-    }
-
-    /** Starts a request, and turns a refusal that it throws into a failed stage. */
-    public static <T> CompletionStage<T> catching(Supplier<CompletionStage<T>> request) {
-        try {
-            return request.get();
-        } catch (KontorException e) {
-            return CompletableFuture.failedStage(e);
-        }
     }
 
     /** Translates a failure of the driver into a {@link KontorException}. */

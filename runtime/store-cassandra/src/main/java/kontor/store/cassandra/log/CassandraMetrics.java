@@ -8,10 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.cassandra.cql.Cql;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the store's metrics, limits the size of waiting writes, and tracks how long requests go unanswered. */
@@ -112,7 +112,7 @@ public final class CassandraMetrics {
 
     /** Starts a read and measures its duration. A refusal that it throws fails its stage. */
     public <T> CompletionStage<T> read(Supplier<CompletionStage<T>> request) {
-        return Cql.catching(() -> timeRead(request.get()));
+        return Parallel.catching(() -> timeRead(request.get()));
     }
 
     private <T> CompletionStage<T> timeRead(CompletionStage<T> request) {

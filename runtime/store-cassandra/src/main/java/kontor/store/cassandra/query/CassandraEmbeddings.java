@@ -63,18 +63,16 @@ public final class CassandraEmbeddings {
 
     /** See {@link kontor.kernel.port.Store#embed}. */
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
+        var table = nouns.get(noun);
 
-            return NounQuery.readRow(cql, table.some(List.of()), id).thenCompose(row -> {
-                if (row.isEmpty() || !NounTable.exists(row.get())) {
-                    return CompletableFuture.completedStage(null);
-                }
-                return vector.length > 0
-                        ? columns.ensure(table, vector.length)
-                                .thenCompose(_ -> write(table, id, version, Vectors.unit(vector)))
-                        : clear(table, id, version);
-            });
+        return NounQuery.readRow(cql, table.some(List.of()), id).thenCompose(row -> {
+            if (row.isEmpty() || !NounTable.exists(row.get())) {
+                return CompletableFuture.completedStage(null);
+            }
+            return vector.length > 0
+                    ? columns.ensure(table, vector.length)
+                            .thenCompose(_ -> write(table, id, version, Vectors.unit(vector)))
+                    : clear(table, id, version);
         });
     }
 
@@ -143,27 +141,23 @@ public final class CassandraEmbeddings {
 
     /** See {@link kontor.kernel.port.Store#nearest}. */
     public CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            return new NearestRows(this, table, Vectors.unit(vector), where, limit, limits).find();
-        });
+        var table = nouns.get(noun);
+        return new NearestRows(this, table, Vectors.unit(vector), where, limit, limits).find();
     }
 
     /** Returns the ids, after the given one, of entities that have no embedding or one of another length. */
     public CompletionStage<List<String>> notEmbedded(String noun, int length, @Nullable String after, int limit) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            var selection = table.with(table.some(List.of()), NounTable.EMBEDDED_VERSION, NounTable.LENGTH);
-            int first = NounTable.extra(selection, 0);
-            return new NounQuery(cql, table, Filter.EVERY, selection, Long.MAX_VALUE)
-                    .inOrder(
-                            after,
-                            limit,
-                            row -> NounTable.exists(row)
-                                    && (row.isNull(first)
-                                            || row.getLong(first) < NounTable.born(row)
-                                            || (row.getInt(first + 1) != 0 && row.getInt(first + 1) != length)))
-                    .thenApply(rows -> rows.stream().map(NounTable::id).toList());
-        });
+        var table = nouns.get(noun);
+        var selection = table.with(table.some(List.of()), NounTable.EMBEDDED_VERSION, NounTable.LENGTH);
+        int first = NounTable.extra(selection, 0);
+        return new NounQuery(cql, table, Filter.EVERY, selection, Long.MAX_VALUE)
+                .inOrder(
+                        after,
+                        limit,
+                        row -> NounTable.exists(row)
+                                && (row.isNull(first)
+                                        || row.getLong(first) < NounTable.born(row)
+                                        || (row.getInt(first + 1) != 0 && row.getInt(first + 1) != length)))
+                .thenApply(rows -> rows.stream().map(NounTable::id).toList());
     }
 }

@@ -43,20 +43,16 @@ public final class EntityReads {
     // --- one entity
 
     public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            var all = table.all();
-            return NounQuery.readRow(cql, all, id).thenApply(row -> row.map(found -> table.entity(all, found)));
-        });
+        var table = nouns.get(noun);
+        var all = table.all();
+        return NounQuery.readRow(cql, all, id).thenApply(row -> row.map(found -> table.entity(all, found)));
     }
 
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        return Cql.catching(() -> {
-            var stored = nouns.get(noun).storedName();
-            var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
-            long first = Math.max(0, after);
-            return events(stored, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());
-        });
+        var stored = nouns.get(noun).storedName();
+        var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
+        long first = Math.max(0, after);
+        return events(stored, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());
     }
 
     // Versions have no gap: a part that is not full is the last one.
@@ -104,10 +100,8 @@ public final class EntityReads {
     // --- rows
 
     public CompletionStage<Long> count(String noun, Filter where) {
-        return Cql.catching(() -> {
-            var table = nouns.get(noun);
-            return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).count();
-        });
+        var table = nouns.get(noun);
+        return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).count();
     }
 
     public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {

@@ -46,7 +46,6 @@ public final class VectorTable {
     /** A vector in both forms: floats for memory, and a blob for the database. */
     public record EncodedVector(SqliteNounTable table, String id, long version, float[] vector, byte[] blob) {
         public static EncodedVector of(SqliteNounTable table, String id, long version, float[] vector) {
-
             return new EncodedVector(table, id, version, vector, VectorTable.bytes(vector));
         }
 

@@ -64,7 +64,7 @@ final class MessagePruning {
         Pass(Instant before) {
             this.before = before;
             this.end = Position.first(before);
-            this.listed = Cql.catching(() -> lists.upTo(ShardTables.MESSAGES, Position.bucket(end)))
+            this.listed = Parallel.catching(() -> lists.upTo(ShardTables.MESSAGES, Position.bucket(end)))
                     .thenAccept(partitions -> {
                         emptyRanges.keySet().retainAll(Set.copyOf(partitions));
                         partitions.forEach(partition -> scans.add(new Scan(partition, end)));
