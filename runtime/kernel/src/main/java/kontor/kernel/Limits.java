@@ -39,6 +39,12 @@ public final class Limits {
     /** The number of items of one {@code all} or {@code first}: as many as a list of entities has. */
     public static final int BRANCHES = 10_000;
 
+    /** The number of rows that {@code list} returns. */
+    public static final int ROWS = 10_000;
+
+    /** The length of a chain of sends in which each causes the next. */
+    public static final int CHAIN = 64;
+
     /** The results of one {@code all} together. Each is written on its own, but their run reads them all. */
     public static final int BRANCH_RESULTS = 32 * 1024 * KIB;
 

@@ -16,7 +16,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.Executable;
 import java.util.function.Consumer;
 import kontor.kernel.guard.Fence;
-import kontor.kernel.lint.Reach;
+import kontor.kernel.guard.Reach;
 import org.jspecify.annotations.Nullable;
 
 /** The instructions by which {@link Brakes} asks the {@link Fence} before a call. They leave the stack as it was. */

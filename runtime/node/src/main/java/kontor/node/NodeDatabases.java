@@ -12,7 +12,7 @@ import kontor.connectors.sql.PooledDatabases;
 import kontor.connectors.sql.SqlSettings;
 import kontor.kernel.port.Meters;
 import kontor.kernel.provision.Secrets;
-import kontor.kernel.sql.Databases;
+import kontor.kernel.run.Databases;
 import kontor.node.config.NodeConfig;
 import kontor.node.restore.Timelines;
 import kontor.pekko.PekkoNode;

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.model.Model;
-import kontor.kernel.provision.Provisions;
+import kontor.kernel.run.Provisions;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.setup.Setup;

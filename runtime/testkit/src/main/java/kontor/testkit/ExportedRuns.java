@@ -21,6 +21,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
@@ -182,7 +183,7 @@ final class ExportedRuns {
         long failed = ended.stream()
                 .filter(step -> step.outcome() instanceof Outcome.Refused)
                 .count();
-        return EachState.of(Branches.Plan.of(all), next, open, ended.size() - failed, failed);
+        return EachState.of(BranchPlan.of(all), next, open, ended.size() - failed, failed);
     }
 
     private Message local(Message message) {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
-import kontor.kernel.provision.Provisions;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
+import kontor.kernel.run.Provisions;
 
 /** The settings, secrets and databases of a rehearsal. Its resources live for one playthrough. */
 final class RehearsalProvisions {

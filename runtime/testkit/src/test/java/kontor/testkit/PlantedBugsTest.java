@@ -51,7 +51,7 @@ class PlantedBugsTest {
                 "shard/Incarnation", "durable().thenApply(_ -> store)", "CompletableFuture.completedStage(store)"),
         REFUSAL_THAT_DOES_NOT_END_THE_INCARNATION(
                 "shard/ShardDriver", "abort();\n            return;", "sequence--; written(); return;"),
-        ENTITY_THAT_SURVIVES_ITS_FRONT("shard/Incarnation", "return over;", "return false;"),
+        ENTITY_THAT_SURVIVES_ITS_FRONT("shard/LogTail", "return over;", "return false;"),
         PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
         CREATED_BESIDE_ITS_ACTOR("shard/NewEntities", "reserved.remove(key);", ""),

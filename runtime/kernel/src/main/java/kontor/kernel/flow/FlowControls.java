@@ -1,6 +1,5 @@
 package kontor.kernel.flow;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,9 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.flow.FlowControl.Collect;
 import kontor.kernel.flow.FlowControl.Limit;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.ReleaseContext;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.FlowOptions;
@@ -30,8 +27,6 @@ public final class FlowControls<P> {
 
     /** A throttle keeps a row for each start within its period. */
     private static final int MAX_PER_PERIOD = 100_000;
-
-    private static final int MAX_KEY_LENGTH = 512;
 
     private final String rule;
     private final Class<?> code;
@@ -176,24 +171,6 @@ public final class FlowControls<P> {
         try (var _ = ReleaseContext.enter(code)) {
             return function.apply(payload.apply(message));
         }
-    }
-
-    /** Returns a key as it is stored: a text as it is, any other value as JSON. */
-    static String text(@Nullable Object key) {
-        var text = key instanceof String plain ? plain : json(key);
-        if (text.length() > MAX_KEY_LENGTH) {
-            text = text.substring(0, MAX_KEY_LENGTH / 4) + "..." + Ids.hash(text);
-        }
-        // Half a surrogate pair, which substring can leave, would come back from the store as another key.
-        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-    }
-
-    private static String json(@Nullable Object key) {
-        var json = Json.of(key);
-        if (json.isNumber()) {
-            return json.decimalValue().stripTrailingZeros().toPlainString();
-        }
-        return json.isNull() ? "" : json.isTextual() ? json.asText() : Json.text(json);
     }
 
     private void requireWait(String option, Duration wait) {

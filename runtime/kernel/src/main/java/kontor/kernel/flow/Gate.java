@@ -41,6 +41,13 @@ final class Gate {
     private int holding;
     private long collectedBytes;
 
+    /** The shard, as a gate sees it. */
+    interface Host {
+        void store(String name, @Nullable FlowRow row);
+
+        void send(int shard, GateSignal signal);
+    }
+
     Gate(GateId id, long serial) {
         this.id = id;
         this.serial = serial;
@@ -79,17 +86,17 @@ final class Gate {
         }
     }
 
-    private void put(GateEntry entry, Gates.Host host) {
+    private void put(GateEntry entry, Host host) {
         add(entry);
         host.store(entry.name(), entry);
     }
 
-    private void replace(GateEntry entry, GateEntry by, Gates.Host host) {
+    private void replace(GateEntry entry, GateEntry by, Host host) {
         remove(entry);
         put(by, host);
     }
 
-    private void delete(GateEntry entry, Gates.Host host) {
+    private void delete(GateEntry entry, Host host) {
         remove(entry);
         host.store(entry.name(), null);
     }
@@ -100,13 +107,13 @@ final class Gate {
 
     // --- signals
 
-    void enter(long number, GateRequest request, Instant now, Gates.Host host) {
+    void enter(long number, GateRequest request, Instant now, Host host) {
         var entry = new GateEntry(number, request, State.COLLECTING, 0, now, now);
         put(request.item() == null ? entry.inRound(waiting.roundFor(request)) : entry, host);
     }
 
     /** Grants a permit at once, if one is free and no run waits for it. */
-    boolean tryEnter(long number, GateRequest request, Model model, Instant now, Gates.Host host) {
+    boolean tryEnter(long number, GateRequest request, Model model, Instant now, Host host) {
         var free = request.item() == null && waiting.size() == 0 && hasRoom(request, model);
         if (free) {
             put(new GateEntry(number, request, State.HOLDING, 0, now, now), host);
@@ -114,7 +121,7 @@ final class Gate {
         return free;
     }
 
-    void leave(String run, boolean used, Instant now, Gates.Host host) {
+    void leave(String run, boolean used, Instant now, Host host) {
         var entry = byRun.get(run);
         if (entry != null && used) {
             replace(entry, entry.in(State.COOLING).dated(entry.since(), now), host);
@@ -131,7 +138,7 @@ final class Gate {
     // --- decisions
 
     /** Makes one decision; returns whether there was one to make. */
-    boolean step(Model model, Instant now, Gates.Host host) {
+    boolean step(Model model, Instant now, Host host) {
         if (isDue(coolsAt(model), now)) {
             delete(cooling.first(), host);
             return true;
@@ -176,12 +183,12 @@ final class Gate {
         return collecting.firstEntry().getValue();
     }
 
-    private void admit(GateEntry entry, List<Member> batch, Gates.Host host) {
+    private void admit(GateEntry entry, List<Member> batch, Host host) {
         replace(entry, entry.in(State.HOLDING), host);
         host.send(entry.request().shard(), new GateSignal.Admit(id, entry.run(), batch, entry.supersedes()));
     }
 
-    private void supersede(Gates.Host host) {
+    private void supersede(Host host) {
         var first = oldest();
         var second = collecting.higherEntry(first.number()).getValue();
         // One shard's requests arrive in order. Those of two shards may overtake each other.
@@ -195,7 +202,7 @@ final class Gate {
     }
 
     /** Deletes the entries of the next batch except its first, whose run executes for all. */
-    private List<Member> takeBatch(FlowControl.Batch batch, Gates.Host host) {
+    private List<Member> takeBatch(FlowControl.Batch batch, Host host) {
         var taken = new ArrayList<GateEntry>();
         long bytes = 0;
         for (var entry : collecting.values()) {

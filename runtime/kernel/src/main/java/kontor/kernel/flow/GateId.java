@@ -1,10 +1,13 @@
 package kontor.kernel.flow;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a gate in the whole cluster.
@@ -21,6 +24,8 @@ public record GateId(String scope, String name, String key) {
     private static final Pattern DIGEST = Pattern.compile(CONCEALED + "[0-9a-f]{32}");
     private static final int SPREAD_DIGITS = 8;
 
+    private static final int MAX_KEY_LENGTH = 512;
+
     /** Returns the form of a key that is stored and shown in place of a personal value. It begins with the key's spread. */
     static String concealed(String key) {
         return isConcealed(key)
@@ -34,6 +39,24 @@ public record GateId(String scope, String name, String key) {
         return key.startsWith(CONCEALED) && DIGEST.matcher(key).matches();
     }
 
+    /** Returns a key as it is stored: a text as it is, any other value as JSON. */
+    static String text(@Nullable Object key) {
+        var text = key instanceof String plain ? plain : json(key);
+        if (text.length() > MAX_KEY_LENGTH) {
+            text = text.substring(0, MAX_KEY_LENGTH / 4) + "..." + Ids.hash(text);
+        }
+        // Half a surrogate pair, which substring can leave, would come back from the store as another key.
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+    }
+
+    private static String json(@Nullable Object key) {
+        var json = Json.of(key);
+        if (json.isNumber()) {
+            return json.decimalValue().stripTrailingZeros().toPlainString();
+        }
+        return json.isNull() ? "" : json.isTextual() ? json.asText() : Json.text(json);
+    }
+
     private int spread() {
         return isConcealed(key)
                 ? HexFormat.fromHexDigits(key, CONCEALED.length(), CONCEALED.length() + SPREAD_DIGITS)
@@ -42,7 +65,7 @@ public record GateId(String scope, String name, String key) {
 
     /** The turn of a rule for a key. */
     public static GateId turn(Model model, String rule, String key) {
-        return new GateId(model.firstNameOf(rule), TURN, FlowControls.text(key));
+        return new GateId(model.firstNameOf(rule), TURN, text(key));
     }
 
     /** The scope of a rule's limits. */

@@ -32,11 +32,13 @@ public final class Gates {
     private Instant latest = Instant.EPOCH;
 
     /** The shard, as its gates see it. Both calls belong to the shard's current record. */
-    public interface Host {
+    public interface Host extends Gate.Host {
         /** Puts a row, or deletes it. */
-        void store(String name, @Nullable FlowRow row);
+        @Override
+void store(String name, @Nullable FlowRow row);
 
-        void send(int shard, GateSignal signal);
+        @Override
+void send(int shard, GateSignal signal);
     }
 
     /** Loads a stored entry. */

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 record Key(Function<Message, @Nullable Object> value) implements Function<Message, String> {
     @Override
     public String apply(Message message) {
-        return FlowControls.text(value.apply(message));
+        return GateId.text(value.apply(message));
     }
 
     /** Returns a key in the names that its constants and components had first, so that a rename opens no second gate. */
     static String of(Model model, Function<Message, String> function, Message message) {
         return function instanceof Key key
-                ? FlowControls.text(FirstNames.key(model, message.type(), key.value.apply(message)))
+                ? GateId.text(FirstNames.key(model, message.type(), key.value.apply(message)))
                 : function.apply(message);
     }
 }

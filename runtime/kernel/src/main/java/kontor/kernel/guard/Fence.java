@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import kontor.kernel.lint.Reach;
 import org.jspecify.annotations.Nullable;
 
 /**

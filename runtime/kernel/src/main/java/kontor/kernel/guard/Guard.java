@@ -56,7 +56,7 @@ public final class Guard {
         var call = new GuardedCall<>(function);
         if (workers == null) {
             call.run();
-            return call.result();
+            return result(call);
         }
         var owner = new Owner(release, rule);
         var earlier = unended.get(owner);
@@ -69,7 +69,7 @@ public final class Guard {
                     .put(message.identity(), new Unended(call, reason));
             throw new Failure(reason, null);
         }
-        return call.result();
+        return result(call);
     }
 
     private static void refuseIfUnended(Map<String, Unended> earlier, Message message) {
@@ -97,6 +97,14 @@ public final class Guard {
         if (reason != null) {
             throw new Failure(reason, null);
         }
-        return call.result();
+        return result(call);
+    }
+
+    private static <T> T result(GuardedCall<T> call) {
+        var failed = call.failure();
+        if (failed != null) {
+            throw new Failure("threw " + failed.description(), failed.thrown());
+        }
+        return call.value();
     }
 }

@@ -12,7 +12,10 @@ final class GuardedCall<T> implements Runnable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable Thread worker;
     private @Nullable T value;
-    private Guard.@Nullable Failure failure;
+    private @Nullable Failed failure;
+
+/** An exception of the code, and its description. */
+record Failed(String description, Throwable thrown) {}
 
     GuardedCall(Supplier<T> code) {
         this.code = code;
@@ -25,7 +28,7 @@ final class GuardedCall<T> implements Runnable {
             value = code.get();
         } catch (Throwable e) {
             // Described here, because an exception's message is the author's code, too.
-            failure = new Guard.Failure("threw " + Thrown.describe(e), e);
+            failure = new Failed(Thrown.describe(e), e);
         } finally {
             leave();
         }
@@ -72,11 +75,14 @@ final class GuardedCall<T> implements Runnable {
         return ended.getCount() == 0;
     }
 
-    /** Returns the value of a call that has ended, or throws its failure. */
-    T result() {
-        if (failure != null) {
-            throw failure;
-        }
+    /** Returns null unless the call has ended with an exception. */
+    @Nullable
+    Failed failure() {
+        return failure;
+    }
+
+    /** Returns the value of a call that has ended without one. */
+    T value() {
         return Objects.requireNonNull(value);
     }
 }

@@ -66,7 +66,7 @@ public final class Thrown {
     }
 
     /** Returns the innermost place in the author's code, in brackets after a space; empty if the stack has none. */
-    static String place(StackTraceElement[] stack) {
+    public static String place(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(Thrown::isAuthors)
                 .findFirst()
@@ -74,7 +74,7 @@ public final class Thrown {
                 .orElse("");
     }
 
-    static boolean isAuthors(StackTraceElement frame) {
+    public static boolean isAuthors(StackTraceElement frame) {
         return NOT_AUTHORS.stream().noneMatch(frame.getClassName()::startsWith);
     }
 }

@@ -19,7 +19,7 @@ final class AuthenticationCheck {
 
     private AuthenticationCheck() {}
 
-    static boolean isFirstCall(ReachableCode.Method body) {
+    static boolean isFirstCall(Method body) {
         var code = body.model().code().orElse(null);
         // A handler could catch the early answer and return another one.
         if (code == null || !code.exceptionHandlers().isEmpty()) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import kontor.kernel.lint.ReachableCode.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +28,8 @@ final class Bodies {
             "kontor/sdk/Lambdas$SqlTask",
             OPENER);
 
-    private final Function<ReachableCode.Key, @Nullable Method> methods;
-    private final Map<ReachableCode.Key, Set<Object>> known = new HashMap<>();
+    private final Function<MethodKey, @Nullable Method> methods;
+    private final Map<MethodKey, Set<Object>> known = new HashMap<>();
 
     /** The result of a method's dynamic call with this number. */
     private record Made(int number) {}
@@ -39,7 +38,7 @@ final class Bodies {
     private record Argument(int number) {}
 
     /** Takes the source of a business's own methods, which returns null for others. */
-    Bodies(Function<ReachableCode.Key, @Nullable Method> methods) {
+    Bodies(Function<MethodKey, @Nullable Method> methods) {
         this.methods = methods;
     }
 
@@ -108,7 +107,7 @@ final class Bodies {
             for (int i = 0; i < arguments.size(); i++) {
                 var value = arguments.get(i);
                 if (value instanceof Made || value instanceof Argument) {
-                    var callee = methods.apply(ReachableCode.Key.of(call));
+                    var callee = methods.apply(MethodKey.of(call));
                     (callee != null && confined(callee).contains(new Argument(i)) ? inside : outside).add(value);
                 }
             }
@@ -123,7 +122,7 @@ final class Bodies {
             if (isBody) {
                 typed.add(made);
             }
-            return ReachableCode.handles(call).isEmpty() ? Operands.UNKNOWN : made;
+            return MethodKey.handles(call).isEmpty() ? Operands.UNKNOWN : made;
         }
     }
 }

@@ -18,7 +18,8 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.provision.Need;
-import kontor.kernel.release.Manifest;
+import kontor.kernel.run.EmbedRule;
+import kontor.kernel.run.WriteRule;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
@@ -137,7 +138,7 @@ public final class BusinessCode {
             var all = new ArrayList<>(reading.loading());
             for (var rule : model.rules()) {
                 var lambda = lambdas.get(rule.name());
-                if (lambda != null && !Manifest.isBuiltIn(rule.name())) {
+                if (lambda != null && !isBuiltIn(rule.name())) {
                     all.addAll(reading.rule(rule.name(), lambda));
                 }
             }
@@ -154,7 +155,7 @@ public final class BusinessCode {
         var warnings = new ArrayList<String>();
         for (var rule : model.rules()) {
             var race = races.get(rule.fingerprint());
-            if (race != null && losesTurn(rule, race) && !Manifest.isBuiltIn(rule.name())) {
+            if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {
                 warnings.add(
                         Code.CHECK_THEN_ACT + " rule " + rule.name() + " reads (line " + race.read()
                                 + "), calls outside (line "
@@ -217,5 +218,12 @@ public final class BusinessCode {
                                     + wait.problem())
                             .collect(Collectors.joining(". ")));
         }
+    }
+
+    /** Whether a rule belongs to the node. */
+    public static boolean isBuiltIn(String rule) {
+        return rule.startsWith(BuiltIn.class.getSimpleName() + ".")
+                || rule.equals(WriteRule.NAME)
+                || rule.equals(EmbedRule.NAME);
     }
 }

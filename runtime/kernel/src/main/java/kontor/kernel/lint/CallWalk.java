@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import kontor.kernel.lint.ReachableCode.Method;
+import kontor.kernel.guard.Reach;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the calls of one rule, or of the loading of businesses, shortest ways first. Outside {@link Bodies} it looks for
  * a {@link Reach}, inside them for words.
  */
-final class CallWalk implements Dispatch.Receiver {
+final class CallWalk  {
     /** A client reaches its socket in a few calls. Any large library reaches a file or a URL in many. */
     private static final int LIBRARY_DEPTH = 4;
 
@@ -33,6 +33,7 @@ final class CallWalk implements Dispatch.Receiver {
     private static final Set<String> CALLBACKS = Set.of("run", "call", "get", "accept", "apply", "test", "compare");
 
     private final ClassIndex classes;
+private final UseIndex uses;
     private final @Nullable String rule;
     private final Dispatch dispatch;
     private final Deque<Frame> waiting = new ArrayDeque<>();
@@ -44,19 +45,20 @@ final class CallWalk implements Dispatch.Receiver {
     private final Map<List<Object>, OutsideCall> found = new LinkedHashMap<>();
 
     /** Makes the walk of loading. */
-    CallWalk(ClassIndex classes) {
-        this(classes, null);
+    CallWalk(ClassIndex classes, UseIndex uses) {
+        this(classes, uses, null);
     }
 
-    private CallWalk(ClassIndex classes, @Nullable String rule) {
+    private CallWalk(ClassIndex classes, UseIndex uses, @Nullable String rule) {
         this.classes = classes;
+this.uses = uses;
         this.rule = rule;
-        this.dispatch = new Dispatch(classes, this);
+        this.dispatch = new Dispatch(classes);
     }
 
     /** Makes the walk of a rule, which finds the objects and classes as this walk has left them. */
     CallWalk forRule(String name) {
-        var walk = new CallWalk(classes, name);
+        var walk = new CallWalk(classes, uses, name);
         walk.initialised.addAll(initialised);
         walk.dispatch.inherit(dispatch);
         return walk;
@@ -64,11 +66,11 @@ final class CallWalk implements Dispatch.Receiver {
 
     void construct(String type) {
         initialise(type, null);
-        dispatch.instance(type);
-        begin(new ReachableCode.Key(type, "<init>", "()V"));
+        dispatch.instance(type).forEach(this::follow);
+        begin(new MethodKey(type, "<init>", "()V"));
     }
 
-    void begin(ReachableCode.Key method) {
+    void begin(MethodKey method) {
         enter(classes.resolve(method), null);
     }
 
@@ -79,7 +81,7 @@ final class CallWalk implements Dispatch.Receiver {
     void finish() {
         while (!waiting.isEmpty()) {
             var frame = waiting.removeFirst();
-            for (var use : classes.uses(frame.method())) {
+            for (var use : uses.of(frame.method())) {
                 switch (use) {
                     case Use.Call call -> call(call, frame.at(call.line()));
                     case Use.Read read -> read(read, frame.at(read.line()));
@@ -126,19 +128,19 @@ final class CallWalk implements Dispatch.Receiver {
         }
         enter(classes.resolve(target), from);
         if (call.isVirtual() && (from.libraryDepth() == 0 || classes.type(target.owner()) != null)) {
-            dispatch.call(target, from);
+            dispatch.call(target, from).forEach(this::follow);
         }
     }
 
     /** Whether this is {@code super(...)} or {@code this(...)}. */
-    private boolean isChained(ReachableCode.Key constructor, Frame from) {
+    private boolean isChained(MethodKey constructor, Frame from) {
         var caller = from.method().key();
         return caller.name().equals("<init>")
                 && classes.supertypes(caller.owner()).contains(constructor.owner());
     }
 
     private void instantiated(String type, Frame from) {
-        dispatch.instance(type);
+        dispatch.instance(type).forEach(this::follow);
         var model = classes.type(type);
         if (rule == null || model == null || !classes.isOwn(type)) {
             return;
@@ -160,7 +162,7 @@ final class CallWalk implements Dispatch.Receiver {
     private void initialise(String type, @Nullable Frame from) {
         for (var one : classes.supertypes(type)) {
             if (classes.isOwn(one) && (from == null || !from.inBody()) && initialised.add(one)) {
-                enter(classes.resolve(new ReachableCode.Key(one, "<clinit>", "()V")), from);
+                enter(classes.resolve(new MethodKey(one, "<clinit>", "()V")), from);
             }
         }
     }
@@ -170,7 +172,7 @@ final class CallWalk implements Dispatch.Receiver {
             initialise(read.field().owner(), from);
         }
         if (rule != null && followed.add(List.of(read.field(), from.inBody()))) {
-            classes.heldBy(read.field()).stream()
+            uses.heldBy(read.field()).stream()
                     .filter(lambda -> lambda.isKept() && !lambda.type().equals(Bodies.OPENER))
                     .forEach(lambda -> follow(lambda, from));
         }
@@ -182,7 +184,7 @@ final class CallWalk implements Dispatch.Receiver {
         if (!isForLater || lambda.type().equals(Bodies.OPENER)) {
             follow(lambda, from);
         } else if (holder == null || (rule == null && !holder.holdsRule())) {
-            dispatch.lambda(lambda);
+            dispatch.lambda(lambda).forEach(this::follow);
         }
     }
 
@@ -196,17 +198,14 @@ final class CallWalk implements Dispatch.Receiver {
         }
     }
 
-    @Override
-    public void method(ReachableCode.Key method, Frame from) {
-        enter(classes.resolve(method), from);
+    private void follow(Dispatch.Pair pair) {
+        switch (pair) {
+            case Dispatch.OfMethod(var method, var from) -> enter(classes.resolve(method), from);
+            case Dispatch.OfLambda(var lambda, var from) -> follow(lambda, from);
+        }
     }
 
-    @Override
-    public void lambda(Use.Lambda lambda, Frame from) {
-        follow(lambda, from);
-    }
-
-    private boolean isWord(ReachableCode.Key target, Frame from) {
+    private boolean isWord(MethodKey target, Frame from) {
         var isWord = WORD.matcher(target.owner() + "." + target.name()).matches();
         if (isWord) {
             var holder = target.owner().substring(target.owner().lastIndexOf('/') + 1);
@@ -221,7 +220,7 @@ final class CallWalk implements Dispatch.Receiver {
         return isWord;
     }
 
-    private boolean reachesOutside(ReachableCode.Key target, Frame from) {
+    private boolean reachesOutside(MethodKey target, Frame from) {
         var reach = (target.name().equals("<init>") ? Set.of(target.owner()) : classes.supertypes(target.owner()))
                 .stream()
                         .map(owner -> Reach.of(owner, target.name(), target.descriptor()))
@@ -239,7 +238,7 @@ final class CallWalk implements Dispatch.Receiver {
     }
 
     // Libraries read properties, files of their own, and their resources by URL.
-    private static boolean mattersInLibrary(Reach reach, ReachableCode.Key target, int depth) {
+    private static boolean mattersInLibrary(Reach reach, MethodKey target, int depth) {
         return reach.hasEffect()
                 && !target.owner().equals("java/net/URL")
                 && (reach != Reach.FILE_WRITE || depth <= FILE_DEPTH);

@@ -24,8 +24,8 @@ final class CheckThenAct {
             Set.of("kontor/sdk/Do.step", "kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
 
     private final ReachableCode code;
-    private final Set<ReachableCode.Key> entered = new HashSet<>();
-    private final Set<ReachableCode.Key> idle = new HashSet<>();
+    private final Set<MethodKey> entered = new HashSet<>();
+    private final Set<MethodKey> idle = new HashSet<>();
     private final List<Integer> lines = new ArrayList<>();
     private int line;
     private int verbs;
@@ -51,7 +51,7 @@ final class CheckThenAct {
                 : new Finding(scan.lines.get(0), scan.lines.get(1), scan.lines.get(2), scan.waits);
     }
 
-    private void follow(ReachableCode.Key key) {
+    private void follow(MethodKey key) {
         int index = idle.contains(key) ? -1 : code.index(key);
         if (index < 0 || !entered.add(key)) {
             return;
@@ -71,9 +71,9 @@ final class CheckThenAct {
         switch (element) {
             case LineNumber number -> line = number.line();
             case InvokeDynamicInstruction lambda ->
-                ReachableCode.handles(lambda).forEach(this::call);
+                MethodKey.handles(lambda).forEach(this::call);
             case InvokeInstruction call ->
-                call(new ReachableCode.Key(
+                call(new MethodKey(
                         call.owner().asInternalName(),
                         call.name().stringValue(),
                         call.type().stringValue()));
@@ -83,7 +83,7 @@ final class CheckThenAct {
         }
     }
 
-    private void call(ReachableCode.Key key) {
+    private void call(MethodKey key) {
         var name = key.owner() + "." + key.name();
         if (key.owner().equals(DB)) {
             // tryCreate checks and writes in one step.

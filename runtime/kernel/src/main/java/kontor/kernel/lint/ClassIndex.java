@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import kontor.kernel.lint.ReachableCode.Method;
 import org.jspecify.annotations.Nullable;
 
 /** The classes of a release, its libraries too. Each is read when it is first asked for, and only once. */
@@ -27,9 +26,7 @@ final class ClassIndex {
     private final Function<String, byte @Nullable []> files;
     private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
     private final Map<String, Set<String>> supertypes = new HashMap<>();
-    private final Map<ReachableCode.Key, Optional<Method>> resolved = new HashMap<>();
-    private final Map<ReachableCode.Key, List<Use>> uses = new HashMap<>();
-    private final Bodies bodies = new Bodies(this::ownMethod);
+    private final Map<MethodKey, Optional<Method>> resolved = new HashMap<>();
     private final List<String> companies = new ArrayList<>();
     private int javaVersion = Integer.MAX_VALUE;
 
@@ -88,11 +85,11 @@ final class ClassIndex {
 
     /** Returns the code that a class declares or inherits for a method. */
     @Nullable
-    Method resolve(ReachableCode.Key key) {
+    Method resolve(MethodKey key) {
         return resolved.computeIfAbsent(key, this::find).orElse(null);
     }
 
-    private Optional<Method> find(ReachableCode.Key key) {
+    private Optional<Method> find(MethodKey key) {
         return (key.name().startsWith("<") ? Set.of(key.owner()) : supertypes(key.owner()))
                 .stream()
                         .flatMap(owner -> methods(owner, key.name()).stream())
@@ -109,7 +106,7 @@ final class ClassIndex {
                         .filter(method -> (name == null || method.methodName().equalsString(name))
                                 && method.code().isPresent())
                         .map(method -> new Method(
-                                new ReachableCode.Key(
+                                new MethodKey(
                                         owner,
                                         method.methodName().stringValue(),
                                         method.methodType().stringValue()),
@@ -118,36 +115,9 @@ final class ClassIndex {
                         .toList();
     }
 
-    private @Nullable Method ownMethod(ReachableCode.Key key) {
+    /** Like {@link #resolve}, but returns null for a method of a library. */
+@Nullable
+Method ownMethod(MethodKey key) {
         return isOwn(key.owner()) ? resolve(key) : null;
-    }
-
-    List<Use> uses(Method method) {
-        return uses.computeIfAbsent(method.key(), _ -> {
-            try {
-                return UseReader.read(method, number -> isOwn(method.key().owner()) && bodies.isBody(method, number));
-            } catch (IllegalArgumentException damaged) {
-                return List.of();
-            }
-        });
-    }
-
-    /** Returns the lambdas that a class's constructors and static initialiser put into a field. */
-    List<Use.Lambda> heldBy(Use.Field field) {
-        return supertypes(field.owner()).stream()
-                .filter(this::isOwn)
-                .flatMap(owner -> initialisers(owner).stream())
-                .flatMap(method -> uses(method).stream())
-                .filter(Use.Lambda.class::isInstance)
-                .map(Use.Lambda.class::cast)
-                .filter(lambda ->
-                        lambda.holder() != null && lambda.holder().name().equals(field.name()))
-                .toList();
-    }
-
-    private List<Method> initialisers(String owner) {
-        var all = new ArrayList<>(methods(owner, "<clinit>"));
-        all.addAll(methods(owner, "<init>"));
-        return all;
     }
 }

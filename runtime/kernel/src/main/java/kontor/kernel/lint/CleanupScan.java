@@ -23,7 +23,7 @@ final class CleanupScan {
     private final List<ExceptionCatch> handlers;
     private final Set<Label> passed = new HashSet<>();
 
-    CleanupScan(ReachableCode code, ReachableCode.Method method) {
+    CleanupScan(ReachableCode code, Method method) {
         this.code = code;
         // The compiler emits finally as a handler without a type, and resources as handlers of Throwable that call
         // addSuppressed.
@@ -47,8 +47,8 @@ final class CleanupScan {
                 && reachesVerb(call, new HashSet<>());
     }
 
-    private boolean reachesVerb(InvokeInstruction call, Set<ReachableCode.Key> visited) {
-        var key = new ReachableCode.Key(
+    private boolean reachesVerb(InvokeInstruction call, Set<MethodKey> visited) {
+        var key = new MethodKey(
                 call.owner().asInternalName(),
                 call.name().stringValue(),
                 call.type().stringValue());
@@ -59,7 +59,7 @@ final class CleanupScan {
                         && calls(code.methods().get(index)).anyMatch(inner -> reachesVerb(inner, visited)));
     }
 
-    private static Stream<InvokeInstruction> calls(ReachableCode.Method method) {
+    private static Stream<InvokeInstruction> calls(Method method) {
         return method.model().code().stream()
                 .flatMap(body -> body.elementStream())
                 .filter(InvokeInstruction.class::isInstance)

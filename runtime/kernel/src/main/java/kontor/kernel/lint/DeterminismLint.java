@@ -18,11 +18,11 @@ import java.util.List;
 public final class DeterminismLint {
     private final List<Finding> findings = new ArrayList<>();
     private final UnorderedScan unordered;
-    private final ReachableCode.Method method;
+    private final Method method;
     private final CleanupScan cleanups;
     private int line;
 
-    private DeterminismLint(ReachableCode code, ReachableCode.Method method) {
+    private DeterminismLint(ReachableCode code, Method method) {
         this.method = method;
         this.cleanups = new CleanupScan(code, method);
         this.unordered = new UnorderedScan(code);

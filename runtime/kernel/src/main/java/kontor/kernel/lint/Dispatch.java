@@ -14,24 +14,23 @@ import java.util.Set;
  */
 final class Dispatch {
     private final ClassIndex classes;
-    private final Receiver receiver;
     private final Map<String, List<Site>> calls = new HashMap<>();
     private final Set<List<Object>> called = new HashSet<>();
     private final Map<String, Set<String>> instances = new HashMap<>();
     private final Set<Use.Lambda> lambdas = new LinkedHashSet<>();
 
-    /** Is told of each pair. */
-    interface Receiver {
-        void method(ReachableCode.Key method, Frame from);
+    /** A call and the code that may receive it. Each pair is returned once, when its second half is added. */
+    sealed interface Pair {}
 
-        void lambda(Use.Lambda lambda, Frame from);
-    }
+    record OfMethod(MethodKey method, Frame from) implements Pair {}
 
-    private record Site(ReachableCode.Key method, Frame from) {}
+    record OfLambda(Use.Lambda lambda, Frame from) implements Pair {}
 
-    Dispatch(ClassIndex classes, Receiver receiver) {
+    private record Site(MethodKey method, Frame from) {}
+
+    Dispatch(ClassIndex classes) {
         this.classes = classes;
-        this.receiver = receiver;
+        
     }
 
     /** Adds the objects that other code has left behind, and those of its lambdas that no field holds. */
@@ -40,46 +39,52 @@ final class Dispatch {
         earlier.lambdas.stream().filter(lambda -> lambda.holder() == null).forEach(lambdas::add);
     }
 
-    void call(ReachableCode.Key method, Frame from) {
+    List<Pair> call(MethodKey method, Frame from) {
+        var pairs = new ArrayList<Pair>();
         if (called.add(List.of(method, from.inBody(), from.libraryDepth()))) {
             var site = new Site(method, from);
             calls.computeIfAbsent(method.owner(), _ -> new ArrayList<>()).add(site);
-            List.copyOf(instances.getOrDefault(method.owner(), Set.of())).forEach(type -> pair(site, type));
-            List.copyOf(lambdas).forEach(lambda -> pair(site, lambda));
+            instances.getOrDefault(method.owner(), Set.of()).forEach(type -> pair(site, type, pairs));
+            lambdas.forEach(lambda -> pair(site, lambda, pairs));
         }
+        return pairs;
     }
 
-    void instance(String type) {
+    List<Pair> instance(String type) {
+        var pairs = new ArrayList<Pair>();
         for (var supertype : classes.supertypes(type)) {
             // Any library's object is an Object, a Map or a Closeable.
             if ((classes.isOwn(type) || classes.type(supertype) != null)
                     && instances
                             .computeIfAbsent(supertype, _ -> new LinkedHashSet<>())
                             .add(type)) {
-                sites(supertype).forEach(site -> pair(site, type));
+                sites(supertype).forEach(site -> pair(site, type, pairs));
             }
         }
+        return pairs;
     }
 
-    void lambda(Use.Lambda lambda) {
+    List<Pair> lambda(Use.Lambda lambda) {
+        var pairs = new ArrayList<Pair>();
         if (lambdas.add(lambda)) {
-            classes.supertypes(lambda.type()).forEach(type -> sites(type).forEach(site -> pair(site, lambda)));
+            classes.supertypes(lambda.type()).forEach(type -> sites(type).forEach(site -> pair(site, lambda, pairs)));
         }
+        return pairs;
     }
 
     private List<Site> sites(String type) {
-        return List.copyOf(calls.getOrDefault(type, List.of()));
+        return calls.getOrDefault(type, List.of());
     }
 
-    private void pair(Site site, String type) {
-        receiver.method(
-                new ReachableCode.Key(type, site.method().name(), site.method().descriptor()), site.from());
+    private static void pair(Site site, String type, List<Pair> pairs) {
+        pairs.add(new OfMethod(
+                new MethodKey(type, site.method().name(), site.method().descriptor()), site.from()));
     }
 
-    private void pair(Site site, Use.Lambda lambda) {
+    private void pair(Site site, Use.Lambda lambda, List<Pair> pairs) {
         if (lambda.name().equals(site.method().name())
                 && classes.supertypes(lambda.type()).contains(site.method().owner())) {
-            receiver.lambda(lambda, site.from());
+            pairs.add(new OfLambda(lambda, site.from()));
         }
     }
 }

@@ -53,7 +53,7 @@ final class Fingerprint {
         return Ids.hash(fingerprint.text.toString());
     }
 
-    private void method(ReachableCode.Method method) {
+    private void method(Method method) {
         labels = new HashMap<>();
         line("method", name(method.key()));
         method.model().code().ifPresent(body -> body.elementList().forEach(this::element));
@@ -76,7 +76,7 @@ final class Fingerprint {
                 : internalName;
     }
 
-    private String name(ReachableCode.Key key) {
+    private String name(MethodKey key) {
         int index = key.name().startsWith("lambda$") ? code.index(key) : -1;
         return index >= 0
                 ? "lambda" + index + key.descriptor()
@@ -111,7 +111,7 @@ final class Fingerprint {
             case InvokeInstruction call ->
                 line(
                         op,
-                        name(new ReachableCode.Key(
+                        name(new MethodKey(
                                 call.owner().asInternalName(),
                                 call.name().stringValue(),
                                 call.type().stringValue())));
@@ -147,7 +147,7 @@ final class Fingerprint {
 
     private void dynamic(InvokeDynamicInstruction dynamic) {
         var arguments = new ArrayList<String>();
-        var bodies = ReachableCode.handles(dynamic).iterator();
+        var bodies = MethodKey.handles(dynamic).iterator();
         for (var argument : dynamic.bootstrapArgs()) {
             arguments.add(argument instanceof DirectMethodHandleDesc ? name(bodies.next()) : argument.toString());
         }

@@ -52,7 +52,7 @@ public final class Flow {
         this.wires = wires;
     }
 
-    static List<Does> of(Collection<ReachableCode.Method> methods, Wires wires) {
+    static List<Does> of(Collection<Method> methods, Wires wires) {
         var flow = new Flow(wires);
         for (var method : methods) {
             flow.loaded.clear();

@@ -3,7 +3,7 @@ package kontor.kernel.lint;
 import java.lang.classfile.Attributes;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.kernel.lint.ReachableCode.Method;
+import kontor.kernel.guard.Reach;
 import org.jspecify.annotations.Nullable;
 
 /**

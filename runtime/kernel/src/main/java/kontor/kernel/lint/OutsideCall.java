@@ -1,6 +1,7 @@
 package kontor.kernel.lint;
 
 import java.util.List;
+import kontor.kernel.guard.Reach;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 

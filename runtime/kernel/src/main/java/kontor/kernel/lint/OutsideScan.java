@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the {@link OutsideCall}s of businesses in their class files, without executing any of their code. */
 public final class OutsideScan {
     private final ClassIndex classes;
+private final UseIndex uses;
     private final CallWalk loading;
     private final Map<String, Use.Field> ruleFields = new HashMap<>();
 
@@ -28,7 +29,8 @@ public final class OutsideScan {
         var authors = businesses.stream().filter(type -> type != BuiltIn.class).toList();
         this.classes =
                 new ClassIndex(files, authors.stream().map(OutsideScan::name).toList());
-        this.loading = new CallWalk(classes);
+        this.uses = new UseIndex(classes);
+this.loading = new CallWalk(classes, uses);
         for (var business : authors) {
             var name = name(business);
             holder(name, business.getSimpleName());
@@ -102,7 +104,7 @@ public final class OutsideScan {
         }
         var field = ruleFields.get(name);
         if (field != null) {
-            classes.heldBy(field).forEach(walk::begin);
+            uses.heldBy(field).forEach(walk::begin);
         }
         walk.finish();
         return walk.found();

@@ -2,11 +2,9 @@ package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
-import java.lang.constant.DirectMethodHandleDesc;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,29 +19,16 @@ import org.jspecify.annotations.Nullable;
 final class ReachableCode {
     private final Function<String, @Nullable ClassModel> classes;
     private final String home;
-    private final Map<Key, Method> methods = new LinkedHashMap<>();
+    private final Map<MethodKey, Method> methods = new LinkedHashMap<>();
     private final List<Method> waiting = new ArrayList<>();
     /** Null if bodies are followed like other lambdas. */
     private final @Nullable Bodies exempt;
 
-    /** Identifies a method. */
-    record Key(String owner, String name, String descriptor) {
-        static Key of(InvokeInstruction call) {
-            return new Key(
-                    call.owner().asInternalName(),
-                    call.name().stringValue(),
-                    call.type().stringValue());
-        }
-    }
-
-    /** A method with its class. */
-    record Method(Key key, ClassModel owner, MethodModel model) {}
-
     ReachableCode(Function<String, @Nullable ClassModel> classes, String owner, String name, String descriptor) {
-        this(classes, new Key(owner, name, descriptor), null);
+        this(classes, new MethodKey(owner, name, descriptor), null);
     }
 
-    private ReachableCode(Function<String, @Nullable ClassModel> classes, Key body, @Nullable Bodies exempt) {
+    private ReachableCode(Function<String, @Nullable ClassModel> classes, MethodKey body, @Nullable Bodies exempt) {
         this.classes = classes;
         this.home = body.owner().substring(0, body.owner().lastIndexOf('/') + 1);
         this.exempt = exempt;
@@ -65,7 +50,7 @@ final class ReachableCode {
     }
 
     /** Returns the index of a method in {@link #methods}, or -1 if it is not reachable. */
-    int index(Key key) {
+    int index(MethodKey key) {
         return new ArrayList<>(methods.keySet()).indexOf(key);
     }
 
@@ -77,7 +62,7 @@ final class ReachableCode {
         return here ? classes.apply(name) : null;
     }
 
-    private void visit(Key key) {
+    private void visit(MethodKey key) {
         var owner = methods.containsKey(key) ? null : own(key.owner());
         if (owner == null) {
             return;
@@ -96,10 +81,10 @@ final class ReachableCode {
         int dynamicCalls = 0;
         for (var element : method.model().code().map(CodeModel::elementList).orElse(List.of())) {
             switch (element) {
-                case InvokeInstruction call -> visit(Key.of(call));
+                case InvokeInstruction call -> visit(MethodKey.of(call));
                 case InvokeDynamicInstruction dynamic -> {
                     if (exempt == null || !exempt.isBody(method, dynamicCalls++)) {
-                        handles(dynamic).forEach(this::visit);
+                        MethodKey.handles(dynamic).forEach(this::visit);
                     }
                 }
                 case NewObjectInstruction made -> anonymous(made.className().asInternalName());
@@ -110,25 +95,12 @@ final class ReachableCode {
         }
     }
 
-    /** Returns the methods that a dynamic call names: a lambda's body, or the target of a method reference. */
-    static List<Key> handles(InvokeDynamicInstruction dynamic) {
-        var found = new ArrayList<Key>();
-        for (var argument : dynamic.bootstrapArgs()) {
-            if (argument instanceof DirectMethodHandleDesc handle) {
-                var owner = handle.owner().descriptorString();
-                found.add(new Key(
-                        owner.substring(1, owner.length() - 1), handle.methodName(), handle.lookupDescriptor()));
-            }
-        }
-        return found;
-    }
-
     // Instantiating an anonymous class makes all its methods reachable.
     private void anonymous(String name) {
         var model = isAnonymous(name) ? own(name) : null;
         if (model != null && (exempt == null || !Bodies.isImplementedBy(model))) {
             model.methods()
-                    .forEach(method -> visit(new Key(
+                    .forEach(method -> visit(new MethodKey(
                             name,
                             method.methodName().stringValue(),
                             method.methodType().stringValue())));

@@ -63,7 +63,7 @@ public final class RuleCode {
             return code == null ? null : CheckThenAct.find(code);
         }
 
-        List<ReachableCode.Method> methods() {
+        List<Method> methods() {
             return code == null ? List.of() : code.methods();
         }
 
@@ -89,12 +89,12 @@ public final class RuleCode {
 
     // This is the only reason why rules' lambdas are serializable: the serial form names the method that holds the
     // body.
-    static ReachableCode.@Nullable Key body(Object lambda) {
+    static @Nullable MethodKey body(Object lambda) {
         try {
             var replace = lambda.getClass().getDeclaredMethod("writeReplace");
             replace.setAccessible(true);
             return replace.invoke(lambda) instanceof SerializedLambda form
-                    ? new ReachableCode.Key(
+                    ? new MethodKey(
                             form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
                     : null;
         } catch (ReflectiveOperationException e) {

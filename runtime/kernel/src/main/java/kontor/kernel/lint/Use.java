@@ -1,12 +1,11 @@
 package kontor.kernel.lint;
 
-import kontor.kernel.lint.ReachableCode.Method;
 import org.jspecify.annotations.Nullable;
 
 /** An instruction by which a method leads to other code. */
 sealed interface Use {
     /** A call. It is virtual if the class of its receiver chooses the code. */
-    record Call(ReachableCode.Key target, boolean isVirtual, int line) implements Use {}
+    record Call(MethodKey target, boolean isVirtual, int line) implements Use {}
 
     /** The reading of a field. */
     record Read(Field field, boolean isStatic, int line) implements Use {}

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import kontor.kernel.lint.ReachableCode.Method;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link Use}s of one method. */
@@ -59,7 +58,7 @@ final class UseReader {
     }
 
     private void call(InvokeInstruction call) {
-        var target = ReachableCode.Key.of(call);
+        var target = MethodKey.of(call);
         var opensResource = target.owner().equals("java/net/URL") && lastCall.equals("getResource");
         if (!opensResource) {
             var isVirtual = call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE;
@@ -75,7 +74,7 @@ final class UseReader {
                     || handle.kind() == DirectMethodHandleDesc.Kind.INTERFACE_VIRTUAL;
             uses.add(new Use.Lambda(
                     method,
-                    new Use.Call(ReachableCode.handles(dynamic).getFirst(), isVirtual, line),
+                    new Use.Call(MethodKey.handles(dynamic).getFirst(), isVirtual, line),
                     Bodies.typeOf(dynamic),
                     dynamic.name().stringValue(),
                     isBody.test(number),

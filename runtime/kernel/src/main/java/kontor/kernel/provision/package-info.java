@@ -1,6 +1,6 @@
 /**
  * The settings, secrets and open clients that a node provides to a business's own code. Internal. Begin with
- * {@link kontor.kernel.provision.Provisions}.
+ * {@link kontor.kernel.run.Provisions}.
  */
 @NullMarked
 package kontor.kernel.provision;

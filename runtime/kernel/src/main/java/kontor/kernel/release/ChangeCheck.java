@@ -2,7 +2,6 @@ package kontor.kernel.release;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -11,11 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.lint.BusinessCode;
-import kontor.kernel.model.Json;
-import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.Shape;
-import kontor.kernel.model.Translation;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +124,7 @@ public final class ChangeCheck {
         before.verbs().forEach((name, fields) -> {
             var verb = model.verb(name);
             if (verb != null) {
-                newlyRequired(verb.shape(), fields)
+                RunsCheck.newlyRequired(verb.shape(), fields)
                         .forEach(field -> report.notes()
                                 .add(verb.name() + " now requires " + field
                                         + ": without a @Default, callers are refused and delayed messages have null"));
@@ -170,16 +165,5 @@ public final class ChangeCheck {
                 report.notes().add(kind + name + " is gone");
             }
         }
-    }
-
-    /** Returns the components that a record requires and its earlier form did not have. */
-    static List<String> newlyRequired(Shape.Struct record, Map<String, String> earlier) {
-        var had = earlier.keySet().stream()
-                .map(name -> Translation.path(record, name))
-                .toList();
-        return Misfits.unreadable(record, Json.object()).stream()
-                .map(Misfits.Misfit::path)
-                .filter(name -> !had.contains(name))
-                .toList();
     }
 }

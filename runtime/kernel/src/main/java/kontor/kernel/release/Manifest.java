@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
@@ -16,8 +15,6 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
-import kontor.kernel.run.EmbedRule;
-import kontor.kernel.run.WriteRule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,9 +123,7 @@ public record Manifest(
 
     /** Whether a rule belongs to the node. */
     public static boolean isBuiltIn(String rule) {
-        return rule.startsWith(BuiltIn.class.getSimpleName() + ".")
-                || rule.equals(WriteRule.NAME)
-                || rule.equals(EmbedRule.NAME);
+        return BusinessCode.isBuiltIn(rule);
     }
 
     private static Map<String, String> types(Shape.Struct record) {

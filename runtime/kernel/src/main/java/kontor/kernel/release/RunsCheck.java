@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
@@ -93,7 +97,7 @@ final class RunsCheck {
             var sent = own.verbs().get(word);
             var missing = verb == null || sent == null || own.awaited().contains(word)
                     ? List.of()
-                    : ChangeCheck.newlyRequired(verb.shape(), sent);
+                    : newlyRequired(verb.shape(), sent);
             if (!missing.isEmpty()) {
                 return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
             }
@@ -116,6 +120,17 @@ final class RunsCheck {
         return futileWaits.entrySet().stream()
                 .map(one -> new ChangeReport.Wait(
                         rule, one.getKey().getKey(), one.getKey().getValue(), one.getValue()))
+                .toList();
+    }
+
+    /** Returns the components that a record requires and its earlier form did not have. */
+    static List<String> newlyRequired(Shape.Struct record, Map<String, String> earlier) {
+        var had = earlier.keySet().stream()
+                .map(name -> Translation.path(record, name))
+                .toList();
+        return Misfits.unreadable(record, Json.object()).stream()
+                .map(Misfits.Misfit::path)
+                .filter(name -> !had.contains(name))
                 .toList();
     }
 }

@@ -44,7 +44,7 @@ final class AbandonedCalls {
             earlier = counterpart(passes.get(pass), call);
         }
         made.add(call);
-        return earlier != null && (earlier.outcome() == null || OwnSteps.hasGivenUp(earlier)) ? earlier : null;
+        return earlier != null && (earlier.outcome() == null || earlier.hasGivenUp()) ? earlier : null;
     }
 
     // By its request; if that has changed, as it does with a new id in it, by its place among the calls of its

@@ -32,12 +32,12 @@ interface AttemptBody {
         } catch (EarlyAnswer e) {
             return early(answers, Json.of(e.answer()));
         } catch (kontor.sdk.Refusal e) {
-            return new End.Stopped(e.code(), detail(e, secrets));
+            return new End.Stopped(e.code(), Excerpts.detail(e, secrets));
         } catch (KontorException e) {
             // The failure of the run that answered a command is recorded, so every retry would get it again.
             return Code.Area.RUNS.has(e.code())
-                    ? new End.Stopped(e.code(), detail(e, secrets))
-                    : new End.Threw(e.code(), detail(e, secrets));
+                    ? new End.Stopped(e.code(), Excerpts.detail(e, secrets))
+                    : new End.Threw(e.code(), Excerpts.detail(e, secrets));
         }
     }
 
@@ -61,19 +61,5 @@ interface AttemptBody {
                         Code.ANSWER_TOO_LARGE,
                         Limits.exceeded("the rule's answer", bytes, Limits.VALUE)
                                 + "; answer with a part, or with ids of entities");
-    }
-
-    /** Returns the message of a refusal, shortened to what can be stored. */
-    static String detail(Exception refusal) {
-        return detail(refusal, Secrets.NONE);
-    }
-
-    /** Returns the message of a refusal by a business's code, without secrets. */
-    static String detail(Exception refusal, Secrets secrets) {
-        var detail = secrets.struck(String.valueOf(refusal.getMessage()));
-        // A character has at most six bytes in JSON.
-        return Sizes.ofText(detail) <= Limits.DETAIL
-                ? detail
-                : detail.substring(0, detail.offsetByCodePoints(0, Limits.DETAIL / 6 - 1)) + "...";
     }
 }

@@ -40,7 +40,7 @@ final class BatchInput {
 
     private Message load() {
         var own = steps.message();
-        var isLive = BatchSteps.canLineUpAgain(ticket) && !DryRun.isDry(host);
+        var isLive = BatchSteps.canLineUpAgain(ticket) && host.hasStore();
         var lineup = Lineup.of(journal.recordedAt(journal.next()));
         if (hasLostData() || (isLive && hasLostMessage())) {
             lineup = lineup.next(ticket.interrupted() && !endsWithOpenStep());

@@ -38,7 +38,7 @@ public final class BatchSteps {
                 0,
                 StepKind.BATCH.word(),
                 "",
-                RunJournal.hash(StepKind.BATCH, "", request),
+                StepKind.BATCH.hash( "", request),
                 request,
                 new Done(messages),
                 at,

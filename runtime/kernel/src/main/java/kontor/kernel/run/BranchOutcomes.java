@@ -26,7 +26,7 @@ final class BranchOutcomes {
     /** The pauses between two looks at branches that an operator has retried. */
     private static final Retry LOOKS = new Retry(Integer.MAX_VALUE, Duration.ofSeconds(1), Duration.ofHours(1));
 
-    private final BranchSteps.Call<?, ?> call;
+    private final BranchCall<?, ?> call;
     private final JsonNode summary;
     private final boolean answers;
     private final RunHost host;
@@ -42,7 +42,7 @@ final class BranchOutcomes {
     }
 
     /** Takes the steps that follow the one with this summary. */
-    BranchOutcomes(BranchSteps.Call<?, ?> call, JsonNode summary, boolean answers, RunHost host, Steps steps) {
+    BranchOutcomes(BranchCall<?, ?> call, JsonNode summary, boolean answers, RunHost host, Steps steps) {
         this.call = call;
         this.summary = summary;
         this.answers = answers;

@@ -11,9 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.sdk.KontorException;
-import kontor.sdk.Lambdas.Answer;
 import kontor.sdk.spi.Code;
-import kontor.sdk.words.Branching;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +33,7 @@ final class BranchSteps {
         this.journal = steps.journal();
     }
 
-    /** The arguments of one {@code all} or {@code first}. */
-    record Call<T, R extends @Nullable Object>(
-            StepKind kind, List<T> items, Class<R> type, Branching options, Answer<T, R> body) {
-        String title() {
-            return kind + "(...)";
-        }
-    }
-
-    <T, R extends @Nullable Object> List<@Nullable R> all(Call<T, R> call) {
+    <T, R extends @Nullable Object> List<@Nullable R> all(BranchCall<T, R> call) {
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
@@ -54,7 +44,7 @@ final class BranchSteps {
                 .toList();
     }
 
-    <T, R extends @Nullable Object> @Nullable R first(Call<T, R> call) {
+    <T, R extends @Nullable Object> @Nullable R first(BranchCall<T, R> call) {
         if (call.items().isEmpty() && !call.options().isPartial()) {
             throw invalid("first(...) was given no items, so it can have no result; test the list with isEmpty()");
         }
@@ -81,7 +71,7 @@ final class BranchSteps {
         }
     }
 
-    private Form form(Call<?, ?> call) {
+    private Form form(BranchCall<?, ?> call) {
         var own = BranchValues.form(call.type());
         var before = journal.recordedAt(journal.next());
         return new Form(before == null ? own : before.request().path(FORM).asText(), own);
@@ -89,7 +79,7 @@ final class BranchSteps {
 
     // --- the parent
 
-    private <T, R extends @Nullable Object> BranchOutcomes outcomes(Call<T, R> call) {
+    private <T, R extends @Nullable Object> BranchOutcomes outcomes(BranchCall<T, R> call) {
         requireAllowed(call);
         if (steps.levels().isNext(journal.next())) {
             branch(call);
@@ -100,7 +90,7 @@ final class BranchSteps {
         return outcomes;
     }
 
-    private void requireAllowed(Call<?, ?> call) {
+    private void requireAllowed(BranchCall<?, ?> call) {
         if (journal.compensations().isCompensating()) {
             throw new KontorException(
                     Code.NOT_ALLOWED_IN_UNDO,
@@ -112,7 +102,7 @@ final class BranchSteps {
         }
     }
 
-    private JsonNode await(Call<?, ?> call) {
+    private JsonNode await(BranchCall<?, ?> call) {
         var request = request(call);
         if (call.items().isEmpty()) {
             return steps.send(call.kind(), "", request, _ -> Json.object());
@@ -123,19 +113,19 @@ final class BranchSteps {
                 call.kind(),
                 "",
                 request,
-                step -> new Suspension.Branch(step, Branches.Plan.of(call.kind(), request), until));
+                step -> new Suspension.Branch(step, BranchPlan.of(call.kind(), request), until));
     }
 
     // A step is known by its items. Other code may have other options, and may read the results as another class.
-    private JsonNode request(Call<?, ?> call) {
+    private JsonNode request(BranchCall<?, ?> call) {
         var request = Json.object();
         var before = journal.recordedAt(journal.next());
         if (before != null && before.request() instanceof ObjectNode recorded) {
             request.setAll(recorded);
         } else {
-            request.put(Branches.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));
+            request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));
         }
-        var items = request.putArray(Branches.ITEMS);
+        var items = request.putArray(BranchPlan.ITEMS);
         IntStream.range(0, call.items().size()).forEach(item -> items.add(item(call, item)));
         long bytes = Sizes.of(request);
         if (bytes > Limits.VALUE) {
@@ -145,7 +135,7 @@ final class BranchSteps {
         return request;
     }
 
-    private static JsonNode item(Call<?, ?> call, int item) {
+    private static JsonNode item(BranchCall<?, ?> call, int item) {
         return BranchValues.item(call.items().get(item), "item " + item + " of " + call.title());
     }
 
@@ -156,7 +146,7 @@ final class BranchSteps {
     // --- a branch
 
     // The parent's steps have been replayed up to here; the rest of this run is its own branch. Never returns.
-    private <T, R extends @Nullable Object> void branch(Call<T, R> call) {
+    private <T, R extends @Nullable Object> void branch(BranchCall<T, R> call) {
         var step = Objects.requireNonNull(journal.recordedAt(journal.next()));
         var form = form(call);
         int item = Integer.parseInt(journal.enterRow());
@@ -175,8 +165,8 @@ final class BranchSteps {
     }
 
     // Only its own item, so that a branch does not pay for the length of the list.
-    private boolean hasItem(Call<?, ?> call, StepRecord step, int item) {
+    private boolean hasItem(BranchCall<?, ?> call, StepRecord step, int item) {
         return journal.isForced(step)
-                || Equivalence.test(step.request().path(Branches.ITEMS).path(item), item(call, item));
+                || Equivalence.test(step.request().path(BranchPlan.ITEMS).path(item), item(call, item));
     }
 }

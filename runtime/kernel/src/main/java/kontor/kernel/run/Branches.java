@@ -23,8 +23,6 @@ public final class Branches {
     /** The member of a summary that says why branches were left unfinished. */
     static final String STOPPED = "stopped";
 
-    static final String ITEMS = "items";
-    static final String AT_ONCE = "atOnce";
     static final String RUNS = "runs";
 
     /** The error with which a branch that is no longer needed runs its compensations. */
@@ -40,30 +38,6 @@ public final class Branches {
         FIRST_RESULT,
         TIMEOUT,
         RESULTS_TOO_LARGE
-    }
-
-    /**
-     * The part of a step that its shard needs in order to start the branches.
-     *
-     * @param count the number of items
-     * @param atOnce how many branches are under way at most
-     * @param first whether the first result ends the step
-     * @param bytes the size of the outcomes so far
-     */
-    public record Plan(int count, int atOnce, boolean first, long bytes) {
-        /** Returns the plan of a recorded step. */
-        public static Plan of(StepRecord step) {
-            return of(StepKind.of(step), step.request());
-        }
-
-        static Plan of(StepKind kind, JsonNode request) {
-            return new Plan(request.path(ITEMS).size(), request.path(AT_ONCE).asInt(), kind == StepKind.FIRST, 0);
-        }
-
-        /** Returns a copy after an outcome of this size. */
-        public Plan plus(long more) {
-            return new Plan(count, atOnce, first, bytes + more);
-        }
     }
 
     /** Whether a step starts branches. */

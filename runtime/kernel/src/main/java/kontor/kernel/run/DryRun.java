@@ -47,11 +47,6 @@ public final class DryRun {
         return replay(model, new Ticket(run, open.message(), open.steps(), false), threads);
     }
 
-    /** Whether a host belongs to a dry run, and so has no store. */
-    static boolean isDry(RunHost host) {
-        return host instanceof Host;
-    }
-
     private static CompletableFuture<Optional<String>> replay(Model model, Ticket ticket, Executor threads) {
         var host = new Host(model, ticket.run().startedAt(), new CompletableFuture<>());
         threads.execute(() -> {
@@ -102,7 +97,12 @@ public final class DryRun {
         }
 
         @Override
-        public Store store() {
+public boolean hasStore() {
+return false;
+}
+
+@Override
+public Store store() {
             throw effect();
         }
 

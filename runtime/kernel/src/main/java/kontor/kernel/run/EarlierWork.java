@@ -135,7 +135,7 @@ final class EarlierWork {
     // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
     private static boolean wasRefused(StepRecord step) {
         return step.outcome() instanceof Outcome.Refused(var code, var _)
-                && !OwnSteps.hasGivenUp(step)
+                && !step.hasGivenUp()
                 && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
     }
 
@@ -179,8 +179,7 @@ final class EarlierWork {
         earlier.step = step;
         earlier.lineup = lineup;
         // The stored hash is erased with the answer, too.
-        earlier.hash = RunJournal.hash(
-                StepKind.of(step), step.target(), Doubts.without(step).request());
+        earlier.hash = StepKind.of(step).hash( step.target(), Doubts.without(step).request());
     }
 
     private static String action(String kind, String target) {

@@ -28,7 +28,6 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
-import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
@@ -188,7 +187,7 @@ final class EntitySteps {
 
     private JsonNode readExisting(StepKind kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
         return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, steps.newest(noun), id);
+            var state = steps.current(noun, id);
             return state.exists()
                     ? new Done(answer.apply(state))
                     : new Refused(
@@ -199,29 +198,14 @@ final class EntitySteps {
 
     JsonNode find(NounModel noun, String id) {
         return Values.done(steps.read(StepKind.FIND, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, steps.newest(noun), id);
+            var state = steps.current(noun, id);
             return new Done(state.exists() ? Json.of(state.state()) : NullNode.getInstance());
         }));
     }
 
-    /** Reads the row of an {@code each} when its run starts. Returns JSON null if the row no longer matches. */
-    static JsonNode row(Steps steps, RunHost host, NounModel noun, Filter filter, String id) {
-        return Values.done(steps.read(StepKind.ROW, noun.name() + "/" + id, Json.of(null), _ -> {
-            var state = current(host, steps.newest(noun), id);
-            var matches = state.exists()
-                    && Matching.test(
-                            FilterTranslation.of(noun, steps.newest(noun), filter), steps.newest(noun), id, state);
-            return new Done(matches ? Json.of(state.state()) : NullNode.getInstance());
-        }));
-    }
-
-    private static EntityState current(RunHost host, NounModel noun, String id) {
-        return StoreRefusal.await(host, host.read(noun, id)).orElse(EntityState.NONE);
-    }
-
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
         var filter = Filters.of(noun, where);
-        var max = limit > 0 ? Math.min(limit, KernelRun.MAX_ROWS) : KernelRun.MAX_ROWS + 1;
+        var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
@@ -250,10 +234,10 @@ final class EntitySteps {
             }
             cursor = page.cursor();
         } while (cursor != null && rows.size() < max && bytes < OVER_LIMIT);
-        return rows.size() > KernelRun.MAX_ROWS
+        return rows.size() > Limits.ROWS
                 ? new Refused(
                         Code.TOO_MANY_ROWS,
-                        "more than " + KernelRun.MAX_ROWS + " " + noun.name()
+                        "more than " + Limits.ROWS + " " + noun.name()
                                 + " match; use each(...), which starts a run for every one, or a limit")
                 : new Done(rows);
     }

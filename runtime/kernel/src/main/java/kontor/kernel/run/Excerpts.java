@@ -1,6 +1,9 @@
 package kontor.kernel.run;
 
+import kontor.kernel.Limits;
 import kontor.kernel.guard.Thrown;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.provision.Secrets;
 
 /** Shortens texts and exceptions for the errors that are stored with runs. */
 final class Excerpts {
@@ -16,5 +19,19 @@ final class Excerpts {
     /** Returns an exception's class, its message, and the place in the author's code where it was thrown. */
     static String brief(Throwable thrown) {
         return Thrown.describe(thrown);
+    }
+
+    /** Returns the message of a refusal, shortened to what can be stored. */
+    static String detail(Exception refusal) {
+        return detail(refusal, Secrets.NONE);
+    }
+
+    /** Returns the message of a refusal by a business's code, without secrets. */
+    static String detail(Exception refusal, Secrets secrets) {
+        var detail = secrets.struck(String.valueOf(refusal.getMessage()));
+        // A character has at most six bytes in JSON.
+        return Sizes.ofText(detail) <= Limits.DETAIL
+                ? detail
+                : detail.substring(0, detail.offsetByCodePoints(0, Limits.DETAIL / 6 - 1)) + "...";
     }
 }

@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -62,11 +65,11 @@ import org.jspecify.annotations.Nullable;
 /** The language's verbs as recorded steps: each returns its recorded outcome if there is one, and is carried out otherwise. */
 public final class KernelRun implements Run {
     /** The maximum number of rows that {@code list} returns. */
-    public static final int MAX_ROWS = 10_000;
+    public static final int MAX_ROWS = Limits.ROWS;
     /** The longest sleep. */
     public static final Duration MAX_SLEEP = Duration.ofDays(5 * 366);
     /** The maximum length of a chain of sends in which each causes the next. */
-    public static final int MAX_DEPTH = 64;
+    public static final int MAX_DEPTH = Limits.CHAIN;
 
     private final Ticket ticket;
     private final RuleModel rule;
@@ -105,12 +108,30 @@ public final class KernelRun implements Run {
         var run = new KernelRun(ticket, rule, code, host, trial);
         run.steps.personal().requireRecord(trial);
         if (trial != null) {
-            var refusal = Resumption.refusalOf(code, rule, ticket.run(), run.steps.message());
+            var refusal = refusalOf(code, rule, ticket.run(), run.steps.message());
             if (refusal != null) {
                 trial.differs(refusal);
             }
         }
         ScopedValue.where(Run.CURRENT, run).run(run::body);
+    }
+
+    /** Returns the reason why a rule cannot handle the message that began a run; null if it can. */
+    private static @Nullable String refusalOf(Model model, RuleModel rule, RunRecord run, Message message) {
+        var hears = rule.listens() instanceof Listens.Ticks
+                ? message.source().equals(Message.SCHEDULES)
+                : rule.name().equals(ForwardRule.NAME)
+                        || model.rulesFor(message.type()).contains(rule);
+        if (!hears) {
+            return "the rule no longer listens to " + message.type();
+        }
+        // Without a kept release there is no better code, and a missing value reads as null.
+        var verb = model.keptRuleOf(run) == null ? null : model.verb(message.type());
+        var missing = verb == null ? List.<Misfits.Misfit>of() : Misfits.unreadable(verb.shape(), message.data());
+        return missing.isEmpty()
+                ? null
+                : "in its message, " + missing.getFirst().path() + " "
+                        + missing.getFirst().problem();
     }
 
     private void body() {
@@ -268,14 +289,14 @@ public final class KernelRun implements Run {
     @SuppressWarnings("NullAway") // A result is null if its branch returns null, or with partial().
     public <T, R extends @Nullable Object> List<R> all(
             List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
-        return branches().all(new BranchSteps.Call<>(StepKind.ALL, items, type, options, branch));
+        return branches().all(new BranchCall<>(StepKind.ALL, items, type, options, branch));
     }
 
     @Override
     @SuppressWarnings("NullAway") // As above.
     public <T, R extends @Nullable Object> R first(
             List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
-        return branches().first(new BranchSteps.Call<>(StepKind.FIRST, items, type, options, branch));
+        return branches().first(new BranchCall<>(StepKind.FIRST, items, type, options, branch));
     }
 
     private BranchSteps branches() {
@@ -359,12 +380,13 @@ public final class KernelRun implements Run {
     @Override
     public <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
         OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key()));
-        return own.take(new OwnStep(StepKind.STEP, name, policy, type, work), type);
+        return own.take(new OwnStep(StepKind.STEP, name, policy, type), work, type);
     }
 
     @Override
     public <T extends @Nullable Object> T sql(SqlStep step, Class<T> type, SqlBody<T> body) {
-        return own.take(SqlSteps.of(step, type, body, host.provisions().databases(), steps.personal()), type);
+        var databases = host.provisions().databases();
+return own.take(SqlSteps.of(step, type, databases), SqlSteps.work(step, type, body, databases, steps.personal()), type);
     }
 
     @Override

@@ -97,10 +97,10 @@ final class MessageSteps {
         }
         int depth =
                 WebhookWords.isChained(verb.payload()) ? 0 : ticket.message().depth();
-        if (depth >= KernelRun.MAX_DEPTH) {
+        if (depth >= Limits.CHAIN) {
             throw new KontorException(
                     Code.CHAIN_TOO_DEEP,
-                    KernelRun.MAX_DEPTH + " sends led to one another; " + rule.name() + " sends " + verb.name()
+                    Limits.CHAIN + " sends led to one another; " + rule.name() + " sends " + verb.name()
                             + " once more: look for rules that cause each other");
         }
         var fit = Fit.typed(given, model.shape(), "");

@@ -10,8 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
-import kontor.kernel.provision.Provisions;
 import kontor.kernel.provision.Resources;
+import kontor.kernel.provision.Secrets;
+import kontor.kernel.provision.Settings;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Refusal;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnCode extends InsideStep {
     private final OwnStep step;
+private final Work work;
     private final String run;
     private final Model code;
     private final String key;
     private final @Nullable Duration timeout;
-    private final Provisions provisions;
+    private final Settings settings;
+private final Secrets secrets;
     private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
     private final Resources.Lease resources;
     private final Instant began;
@@ -38,17 +41,17 @@ public final class OwnCode extends InsideStep {
     private volatile boolean interrupted;
 
     OwnCode(
-            OwnStep step,
-            String run,
+            OwnStep step, Work work, String run,
             Model code,
             String key,
             @Nullable Duration timeout,
-            Provisions provisions,
-            Instant began) {
+            Settings settings, Secrets secrets, Resources resources, Instant began) {
         this.began = began;
-        this.provisions = provisions;
-        this.resources = provisions.resources().lease(code);
+        this.settings = settings;
+this.secrets = secrets;
+        this.resources = resources.lease(code);
         this.step = step;
+this.work = work;
         this.run = run;
         this.code = code;
         this.key = key;
@@ -144,12 +147,12 @@ public final class OwnCode extends InsideStep {
 
     @Override
     public <T> T setting(String name, Class<T> type) {
-        return Values.of(provisions.settings().read(name, type), type);
+        return Values.of(settings.read(name, type), type);
     }
 
     @Override
     public String secret(String name) {
-        var value = provisions.secrets().read(name);
+        var value = secrets.read(name);
         secretsRead.add(name);
         return value;
     }
@@ -161,13 +164,13 @@ public final class OwnCode extends InsideStep {
 
     /** Executes the body on the calling thread, which must have no run. Throws nothing. */
     public Ending execute() {
-        return execute(step.work());
+        return execute(work);
     }
 
-    private Ending execute(Work work) {
+    private Ending execute(Work body) {
         enter();
         try (resources) {
-            return new Ending.Returned(work.run(this));
+            return new Ending.Returned(body.run(this));
         } catch (Throwable e) {
             return ending(e);
         } finally {
@@ -189,7 +192,7 @@ public final class OwnCode extends InsideStep {
 
     /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, holds a secret, or cannot be read back. */
     public JsonNode stored(@Nullable Object result) {
-        return StepResults.stored(result, step, json -> provisions.secrets().foundIn(json, secretsRead));
+        return StepResults.stored(result, step, json -> secrets.foundIn(json, secretsRead));
     }
 
     /** Returns a result without its secret components, as it is recorded. */
@@ -199,13 +202,12 @@ public final class OwnCode extends InsideStep {
 
     /** Turns what a body has thrown into the text that is recorded. */
     private Ending ending(Throwable thrown) {
-        var secrets = provisions.secrets();
         if (thrown instanceof Refusal refusal) {
-            return new Ending.Refused(AttemptBody.detail(refusal, secrets));
+            return new Ending.Refused(Excerpts.detail(refusal, secrets));
         }
         var fault = fault(thrown);
         if (fault != null) {
-            var detail = AttemptBody.detail(fault, secrets);
+            var detail = Excerpts.detail(fault, secrets);
             return new Ending.Faulty(fault.code(), detail.contains(title()) ? detail : "in " + title() + ": " + detail);
         }
         var isRetried = thrown instanceof KontorException e && Code.fateOf(e.code()) == Code.Fate.RETRIED;

@@ -9,7 +9,7 @@ import kontor.sdk.spi.StepPolicy;
  * @param name identifies the step, together with its kind and its place in the run
  * @param type the class of its result
  */
-record OwnStep(StepKind kind, String name, StepPolicy policy, Class<?> type, OwnCode.Work work) {
+record OwnStep(StepKind kind, String name, StepPolicy policy, Class<?> type) {
     /** Returns the step as errors name it. */
     String title() {
         return kind.word() + " '" + name + "'";

@@ -42,20 +42,15 @@ final class OwnSteps {
         this.journal = steps.journal();
     }
 
-    /** Whether a step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */
-    static boolean hasGivenUp(StepRecord step) {
-        return step.outcome() instanceof Refused(var code, var _) && Code.STEP_GAVE_UP.is(code);
-    }
-
     /** Takes a step. Returns its result as a replay reads it, also the first time. */
     @SuppressWarnings("NullAway") // A body may return null.
-    <T> T take(OwnStep step, Class<T> type) {
+    <T> T take(OwnStep step, OwnCode.Work work,  Class<T> type) {
         requireName(step);
         requireTimeout(step);
         // The hash covers kind and name. The record's request holds notes, which a replay does not compare.
         var before = journal.begin(step.kind(), step.name(), Json.object());
         var replaced = steps.replaced(step.name());
-        var outcome = before != null && before.outcome() != null ? before.outcome() : attempt(step, before, replaced);
+        var outcome = before != null && before.outcome() != null ? before.outcome() : attempt(step, work,  before, replaced);
         return switch (outcome) {
             case Done(var value) -> read(value, step, type);
             case Refused(var code, var reason) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);
@@ -69,7 +64,7 @@ final class OwnSteps {
             try {
                 return new Done(host.provisions().settings().read(name, type));
             } catch (KontorException e) {
-                throw end(new End.Threw(e.code(), AttemptBody.detail(e)));
+                throw end(new End.Threw(e.code(), Excerpts.detail(e)));
             }
         });
     }
@@ -110,7 +105,7 @@ final class OwnSteps {
             return Json.as(translated, type);
         } catch (KontorException e) {
             throw end(new End.Threw(
-                    Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + AttemptBody.detail(e)));
+                    Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + Excerpts.detail(e)));
         }
     }
 
@@ -126,7 +121,7 @@ final class OwnSteps {
         }
     }
 
-    private Outcome attempt(OwnStep step, @Nullable StepRecord before, @Nullable StepRecord replaced) {
+    private Outcome attempt(OwnStep step, OwnCode.Work work,  @Nullable StepRecord before, @Nullable StepRecord replaced) {
         var tried = new Tried(
                 key(step, before == null ? replaced : before),
                 before == null ? 0 : before.request().path(FAILURES).asInt(),
@@ -134,8 +129,8 @@ final class OwnSteps {
                 CallAttempts.attempts(before));
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
-        var code = new OwnCode(
-                step, steps.runId(), steps.code(), tried.key(), timeout(step), host.provisions(), tried.began());
+        var given = host.provisions();
+var code = new OwnCode(step, work,  steps.runId(), steps.code(), tried.key(), timeout(step), given.settings(), given.secrets(), given.resources(), tried.began());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (host.execute(code)) {

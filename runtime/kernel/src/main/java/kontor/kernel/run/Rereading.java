@@ -26,7 +26,7 @@ public final class Rereading {
                 forgotten.add(forgotten(step, now));
             }
             // It may have had its effect, so the reads that led to it stay, and with them its place and key.
-            if (OwnSteps.hasGivenUp(step)) {
+            if (step.hasGivenUp()) {
                 break;
             }
         }

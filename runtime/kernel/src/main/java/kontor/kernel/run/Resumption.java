@@ -3,18 +3,12 @@ package kontor.kernel.run;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
-import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.RuleModel;
-import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
-import kontor.kernel.webhook.ForwardRule;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the code with which a run continues: the newest if the recorded steps fit it, otherwise that of the run's own
@@ -94,24 +88,6 @@ public final class Resumption implements Trial {
         var last = ticket.steps().isEmpty() ? null : ticket.steps().getLast();
         return ticket.interrupted()
                 && !(last != null && last.outcome() == null && StepKind.of(last).isOwnCode());
-    }
-
-    /** Returns the reason why a rule cannot handle the message that began a run; null if it can. */
-    static @Nullable String refusalOf(Model model, RuleModel rule, RunRecord run, Message message) {
-        var hears = rule.listens() instanceof Listens.Ticks
-                ? message.source().equals(Message.SCHEDULES)
-                : rule.name().equals(ForwardRule.NAME)
-                        || model.rulesFor(message.type()).contains(rule);
-        if (!hears) {
-            return "the rule no longer listens to " + message.type();
-        }
-        // Without a kept release there is no better code, and a missing value reads as null.
-        var verb = model.keptRuleOf(run) == null ? null : model.verb(message.type());
-        var missing = verb == null ? List.<Misfits.Misfit>of() : Misfits.unreadable(verb.shape(), message.data());
-        return missing.isEmpty()
-                ? null
-                : "in its message, " + missing.getFirst().path() + " "
-                        + missing.getFirst().problem();
     }
 
     @Override

@@ -18,7 +18,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Store;
-import kontor.kernel.provision.Provisions;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
@@ -44,6 +43,11 @@ public interface RunHost {
 
     /** Returns the store once everything that the run's shard has decided is durable, so that a run sees its own writes. */
     Store store();
+
+    /** False in a replay that only tries code, and stops before its first new step. */
+    default boolean hasStore() {
+        return true;
+    }
 
     /** Reads an entity. One of the run's own shard needs no wait for the disk. */
     default CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
@@ -175,7 +179,7 @@ public interface RunHost {
 
         /** The run waits for the branches of an {@code all} or {@code first}, at most until a time. */
         record Branch(
-                int step, Branches.Plan plan, @Nullable Instant until) implements Suspension {}
+                int step, BranchPlan plan, @Nullable Instant until) implements Suspension {}
     }
 
     /** How an attempt ends. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
@@ -161,7 +160,7 @@ final class RunJournal {
         this.kind = kind;
         this.target = target;
         this.request = request;
-        this.hash = hash(kind, target, request);
+        this.hash = kind.hash(target, request);
         var before = replay(index, kind, target, request);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
@@ -260,10 +259,6 @@ final class RunJournal {
     /** Keeps the next step from counting towards {@link #MAX_STEPS}. */
     void exemptNext() {
         skipped++;
-    }
-
-    static String hash(StepKind kind, String target, JsonNode request) {
-        return Ids.hash(kind.word(), target, Json.text(request));
     }
 
     private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {

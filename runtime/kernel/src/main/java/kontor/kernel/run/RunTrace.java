@@ -1,6 +1,5 @@
 package kontor.kernel.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -8,7 +7,6 @@ import java.util.function.Predicate;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.TraceContext;
-import kontor.kernel.message.Wire;
 import kontor.kernel.port.Spans.Kind;
 import kontor.kernel.port.Spans.Span;
 import kontor.kernel.shard.EachPage;
@@ -45,14 +43,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
 
     /** Returns the message itself or, for a page of an {@code each}, the outermost parent's message. */
     public static Message root(Message message) {
-        if (!message.type().equals(EachPage.TYPE)) {
-            return message;
-        }
-        JsonNode page = message.data();
-        while (page.path("within").isObject()) {
-            page = page.get("within");
-        }
-        return Wire.of(page.get("message"), Message.class);
+        return EachPage.root(message);
     }
 
     /** Returns the span of a message that was accepted. */

@@ -1,7 +1,5 @@
 package kontor.kernel.run;
 
-import kontor.kernel.sql.Databases;
-import kontor.kernel.sql.SqlCall;
 import kontor.sdk.Lambdas.SqlBody;
 import kontor.sdk.spi.SqlStep;
 import kontor.sdk.spi.StepPolicy;
@@ -11,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class SqlSteps {
     private SqlSteps() {}
 
-    static <T extends @Nullable Object> OwnStep of(
-            SqlStep step, Class<T> type, SqlBody<T> body, Databases databases, PersonalSteps personal) {
+    static OwnStep of(SqlStep step, Class<?> type, Databases databases) {
         var policy = step.policy();
         var timeout = policy.timeout() == null ? databases.timeout(step.source()) : policy.timeout();
         @Nullable String name = step.name();
@@ -21,8 +18,11 @@ final class SqlSteps {
                 // The data source must not hide that a name is missing.
                 name == null || name.isBlank() ? "" : step.source() + "." + name,
                 new StepPolicy(timeout, policy.retry()),
-                type,
-                attempt -> databases.execute(new SqlCall(
-                        step, type, attempt, connection -> attempt.stored(body.run(connection)), personal::behind)));
+                type);
+}
+
+static <T extends @Nullable Object> OwnCode.Work work(SqlStep step, Class<T> type, SqlBody<T> body, Databases databases, PersonalSteps personal) {
+return attempt -> databases.execute(new SqlCall(
+                        step, type, attempt, connection -> attempt.stored(body.run(connection)), personal::behind));
     }
 }

@@ -1,8 +1,11 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
 
 /**
  * The kinds of steps, each with the decisions that the rest of the runtime needs: what its request and its answer hold,
@@ -173,6 +176,11 @@ public enum StepKind {
     /** The name that is stored, hashed and shown. */
     public String word() {
         return word;
+    }
+
+    /** Returns the hash by which a replay recognises a step of this kind. */
+    String hash(String target, JsonNode request) {
+        return Ids.hash(word(), target, Json.text(request));
     }
 
     public Request request() {

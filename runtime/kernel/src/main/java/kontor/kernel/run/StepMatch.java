@@ -132,7 +132,7 @@ final class StepMatch {
     private JsonNode next(String type, JsonNode recorded) {
         ObjectNode request = recorded.deepCopy();
         translateWait(type, request);
-        for (var other : request.path(WaitSteps.UNLESS)) {
+        for (var other : request.path(WaitKey.UNLESS)) {
             var verb = translateWait(other.get("type").asText(), (ObjectNode) other);
             if (verb != null) {
                 ((ObjectNode) other).put("type", verb.name());
@@ -144,7 +144,7 @@ final class StepMatch {
     private @Nullable VerbModel translateWait(String type, ObjectNode wait) {
         var verb = code.verb(type);
         if (verb != null) {
-            wait.set("where", Json.of(Wanted.translate(verb.shape(), WaitSteps.where(wait))));
+            wait.set("where", Json.of(Wanted.translate(verb.shape(), WaitKey.where(wait))));
         }
         return verb;
     }

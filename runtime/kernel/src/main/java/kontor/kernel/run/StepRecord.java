@@ -3,6 +3,7 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import kontor.kernel.message.Outcome;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,11 @@ public record StepRecord(
     /** Returns a copy with this outcome. */
     public StepRecord ended(Outcome known, Instant at) {
         return new StepRecord(index, kind, target, hash, request, known, startedAt, at, attempts);
+    }
+
+    /** Whether the step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */
+    boolean hasGivenUp() {
+        return outcome instanceof Outcome.Refused(var code, var _) && Code.STEP_GAVE_UP.is(code);
     }
 
     /** Returns this step as one that is under way again, in another place. */

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -30,6 +32,7 @@ import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.spi.Code;
@@ -327,13 +330,29 @@ final class Steps {
     // The parent's steps have been replayed up to here; the rest of this run is its own row.
     private void row(NounModel noun, Filter filter, RowBody body) {
         var id = journal.enterRow();
-        var row = EntitySteps.row(this, host, noun, filter, id);
+        var row = readRow( noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
                 body.run(entity(noun, row));
             }
             return Json.object().put("row", id).put("skipped", row.isNull());
         });
+    }
+
+    /** Reads the row of an {@code each} when its run starts. Returns JSON null if the row no longer matches. */
+    private JsonNode readRow(NounModel noun, Filter filter, String id) {
+        return Values.done(read(StepKind.ROW, noun.name() + "/" + id, Json.of(null), _ -> {
+            var state = current(noun, id);
+            var matches = state.exists()
+                    && Matching.test(
+                            FilterTranslation.of(noun, newest(noun), filter), newest(noun), id, state);
+            return new Done(matches ? Json.of(state.state()) : NullNode.getInstance());
+        }));
+    }
+
+    /** Reads an entity within a step. */
+    EntityState current(NounModel noun, String id) {
+        return StoreRefusal.await(host, host.read(newest(noun), id)).orElse(EntityState.NONE);
     }
 
     // --- compensation

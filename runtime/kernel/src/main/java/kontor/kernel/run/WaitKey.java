@@ -1,6 +1,8 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -16,6 +18,9 @@ import kontor.sdk.Unless;
  * @param count how many the step has, at most 8
  */
 public record WaitKey(int step, int which, int count) {
+    /** The member of a step's request with the further messages that end it. */
+    static final String UNLESS = "unless";
+
     private static final int STEPS = 1 << 24;
     private static final int MAX_WAITS = Unless.MOST + 1;
 
@@ -28,7 +33,7 @@ public record WaitKey(int step, int which, int count) {
         return new WaitKey(
                 step.index(),
                 0,
-                StepKind.NEXT.is(step) ? step.request().path(WaitSteps.UNLESS).size() + 1 : 1);
+                StepKind.NEXT.is(step) ? step.request().path(UNLESS).size() + 1 : 1);
     }
 
     public int number() {
@@ -46,5 +51,13 @@ public record WaitKey(int step, int which, int count) {
                 .put("id", message.id())
                 .put("accepted", message.accepted().toString());
         return (which == 0 ? found : found.put("which", which)).set("data", message.data());
+    }
+
+    /** Returns the conditions in the recorded request of a wait. */
+    static Map<String, String> where(JsonNode wait) {
+        return wait.path("where")
+                .propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().asText()));
     }
 }

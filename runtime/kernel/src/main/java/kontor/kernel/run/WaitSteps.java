@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The verbs that wait for messages, as steps. */
 public final class WaitSteps {
-    /** The member of a step's request with the further messages that end it. */
-    static final String UNLESS = "unless";
-
     private final Ticket ticket;
     private final RunHost host;
     private final Steps steps;
@@ -113,7 +110,7 @@ public final class WaitSteps {
         }
         cases.stream()
                 .skip(1)
-                .forEach(one -> request.withArrayProperty(UNLESS)
+                .forEach(one -> request.withArrayProperty(WaitKey.UNLESS)
                         .addObject()
                         .put("type", one.type())
                         .set("where", Json.of(one.where())));
@@ -191,20 +188,13 @@ public final class WaitSteps {
     public static Map<String, String> inVain(Model model, StepRecord step) {
         var reasons = new TreeMap<String, String>();
         if (StepKind.NEXT.is(step) && step.outcome() == null) {
-            reasons.computeIfAbsent(step.target(), type -> whyNever(model, type, where(step.request())));
+            reasons.computeIfAbsent(step.target(), type -> whyNever(model, type, WaitKey.where(step.request())));
             step.request()
-                    .path(UNLESS)
+                    .path(WaitKey.UNLESS)
                     .forEach(other -> reasons.computeIfAbsent(
-                            other.get("type").asText(), type -> whyNever(model, type, where(other))));
+                            other.get("type").asText(), type -> whyNever(model, type, WaitKey.where(other))));
         }
         return reasons;
-    }
-
-    static Map<String, String> where(JsonNode wait) {
-        return wait.path("where")
-                .propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().asText()));
     }
 
     private static @Nullable String whyNever(Model model, String type, Map<String, String> where) {

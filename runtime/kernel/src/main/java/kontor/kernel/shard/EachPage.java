@@ -1,6 +1,7 @@
 package kontor.kernel.shard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,6 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +88,7 @@ public record EachPage(
         var began = parent.message().source().equals(Message.SCHEDULES)
                 ? parent.message().time()
                 : run.startedAt();
-        var message = RunTrace.root(parent.message()).withoutData();
+        var message = root(parent.message()).withoutData();
         var code = new RunHost.Choice(run.release().inherited(), run.fingerprint());
         return new EachPage(
                 run.id(), run.shard(), step, page, run.rule(), message, null, began, null, run.row(), ids, code);
@@ -103,6 +103,18 @@ public record EachPage(
     /** Whether a message starts a branch. */
     public static boolean isBranch(Message message) {
         return message.type().equals(TYPE) && message.data().path("branch").asBoolean();
+    }
+
+    /** Returns the message itself or, for a page of an {@code each}, the outermost parent's message. */
+    public static Message root(Message message) {
+        if (!message.type().equals(TYPE)) {
+            return message;
+        }
+        JsonNode page = message.data();
+        while (page.path("within").isObject()) {
+            page = page.get("within");
+        }
+        return Wire.of(page.get("message"), Message.class);
     }
 
     /** Returns the run that has started the run of a row or a branch. */

@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import kontor.kernel.message.Envelope;
 import kontor.kernel.message.RowFailure;
 import kontor.kernel.model.Json;
-import kontor.kernel.port.WriteSizes;
-import kontor.kernel.run.Branches;
+import kontor.kernel.run.BranchPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,7 @@ public record EachState(
         long completed,
         long failed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RowFailure> failures,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Branches.@Nullable Plan branches) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BranchPlan branches) {
     public EachState {
         // States that earlier releases stored have no such list.
         failures = failures == null ? List.of() : List.copyOf(failures);
@@ -75,7 +73,7 @@ public record EachState(
     }
 
     /** Returns the state of branches that have begun up to an item, with some of them under way. */
-    public static EachState of(Branches.Plan plan, int next, List<Integer> inFlight, long completed, long failed) {
+    public static EachState of(BranchPlan plan, int next, List<Integer> inFlight, long completed, long failed) {
         return new EachState(
                 "", Json.object(), null, next >= plan.count(), next, inFlight, completed, failed, List.of(), plan);
     }
@@ -115,9 +113,9 @@ public record EachState(
                 failures);
     }
 
-    /** Returns the state after a page has reported. */
-    EachState afterPage(Envelope.PageDone done) {
-        var pages = inFlight.stream().filter(page -> page != done.page()).toList();
+    /** Returns the state after a page has reported, with this many bytes. */
+    EachState afterPage(int done, long moreCompleted, long moreFailed, List<RowFailure> moreFailures, long bytes) {
+        var pages = inFlight.stream().filter(page -> page != done).toList();
         return new EachState(
                 noun,
                 where,
@@ -125,10 +123,10 @@ public record EachState(
                 exhausted,
                 nextPage,
                 pages,
-                completed + done.completed(),
-                failed + done.failed(),
-                RowFailures.joined(failures, done.failures()),
-                branches == null ? null : branches.plus(WriteSizes.envelope(done)));
+                completed + moreCompleted,
+                failed + moreFailed,
+                RowFailure.joined(failures, moreFailures),
+                branches == null ? null : branches.plus(bytes));
     }
 
     /** Whether all pages were handed out and have reported. */

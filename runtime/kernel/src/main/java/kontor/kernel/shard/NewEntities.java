@@ -31,7 +31,7 @@ public final class NewEntities {
     /** The entities that a busy shard creates in some seconds. */
     private static final int MAX_RECENT = 256;
 
-    private final Incarnation incarnation;
+    private final LogTail tail;
     private final Consumer<ShardCommand> mailbox;
     private final Set<Key> loaded = new HashSet<>();
     private final Map<Key, Reservation> reserved = new HashMap<>();
@@ -43,8 +43,8 @@ public final class NewEntities {
         }
     }
 
-    NewEntities(Incarnation incarnation, Consumer<ShardCommand> mailbox) {
-        this.incarnation = incarnation;
+    NewEntities(LogTail tail, Consumer<ShardCommand> mailbox) {
+        this.tail = tail;
         this.mailbox = mailbox;
     }
 
@@ -56,7 +56,7 @@ public final class NewEntities {
         if (loaded.contains(key)
                 || reserved.containsKey(key)
                 || !suits(request)
-                || incarnation.lastWrite(request.noun(), request.id()) != null) {
+                || tail.lastWrite(request.noun(), request.id()) != null) {
             return null;
         }
         var reservation = new Reservation(key, request);
@@ -114,7 +114,7 @@ public final class NewEntities {
         if (recent.size() > MAX_RECENT) {
             recent.removeFirst();
         }
-        incarnation.append(stored);
+        tail.append(stored);
         var pending = stored.pending();
         if (!pending.isEmpty()) {
             mailbox.accept(new ShardCommand.Caused(pending));
@@ -132,13 +132,13 @@ public final class NewEntities {
         var key = new Key(noun, id);
         loaded.add(key);
         reserved.remove(key);
-        var last = incarnation.lastWrite(noun, id);
+        var last = tail.lastWrite(noun, id);
         // Only the store knows whether a person has been forgotten meanwhile.
         if (last != null && last.event().version() == 1 && model.personal().ofNoun(noun.name()) == null) {
             return CompletableFuture.completedStage(last.afterIn(noun));
         }
         // Also if the incarnation has ended: the actor then hands its messages to its successor.
-        return incarnation.loadable(noun, id).handle((_, _) -> EntityState.NONE);
+        return tail.loadable(noun, id).handle((_, _) -> EntityState.NONE);
     }
 
     /**

@@ -64,7 +64,7 @@ final class OpenPages {
             page.completed++;
         } else if (page.page.branch() || !run.endedWithItsPerson()) {
             page.failed++;
-            page.failures = RowFailures.joined(page.failures, failures(run));
+            page.failures = RowFailure.joined(page.failures, failures(run));
         }
         if (page.open > 0) {
             return null;

@@ -3,10 +3,8 @@ package kontor.kernel.shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
-import kontor.kernel.message.RowFailure;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
@@ -15,14 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Derives a run's error from its {@code each} steps: if a row has failed, so has the run. */
 final class RowFailures {
     private RowFailures() {}
-
-    /** Joins two lists, up to the number of failures that are stored. */
-    static List<RowFailure> joined(List<RowFailure> one, List<RowFailure> other) {
-        return Stream.concat(one.stream(), other.stream())
-                .distinct()
-                .limit(RowFailure.MOST)
-                .toList();
-    }
 
     /** Returns the error of a run with these steps; null if no row has failed. */
     static @Nullable Refused of(List<StepRecord> steps) {

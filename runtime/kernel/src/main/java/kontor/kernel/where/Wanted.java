@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kontor.kernel.entity.Triggers;
@@ -19,7 +18,6 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Store.Waiting;
-import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +29,12 @@ import org.jspecify.annotations.Nullable;
  * wait that only looked past the last message seen would miss a slower one.
  */
 public final class Wanted {
-    // No field has such a name.
-    private static final String SEEN = "$seen";
-
-    /** The prefix of a field name whose entry is not an equality: the field must cross an edge. */
-    private static final String EDGE = "$edge ";
-
     private Wanted() {}
 
     /** The entry of a wait for the edge of a field. */
     public static Map<String, String> edge(Trigger<?> trigger) {
         return Map.of(
-                EDGE + trigger.field(),
+                WaitAddress.EDGE + trigger.field(),
                 Json.text(Json.object().put("edge", trigger.edge().name()).set("value", Json.of(trigger.value()))));
     }
 
@@ -50,14 +42,14 @@ public final class Wanted {
     public static Map<String, String> translate(Shape.Struct payload, Map<String, String> wanted) {
         var translated = new TreeMap<String, String>();
         wanted.forEach((key, text) -> {
-            var isEdge = key.startsWith(EDGE);
-            var field = payload.field(isEdge ? key.substring(EDGE.length()) : key);
+            var isEdge = key.startsWith(WaitAddress.EDGE);
+            var field = payload.field(isEdge ? key.substring(WaitAddress.EDGE.length()) : key);
             if (field == null || !Translation.affects(field)) {
                 translated.put(Translation.path(payload, key), text);
             } else if (isEdge) {
                 var edge = (ObjectNode) Json.parseOwn(text);
                 translated.put(
-                        EDGE + field.name(),
+                        WaitAddress.EDGE + field.name(),
                         Json.text(edge.set("value", Translation.value(field.shape(), edge.get("value")))));
             } else {
                 translated.put(field.name(), Json.text(Translation.value(field.shape(), Json.parseOwn(text))));
@@ -86,7 +78,7 @@ public final class Wanted {
     public static Map<String, String> of(Map<String, String> fields, Collection<String> seen) {
         var wanted = new TreeMap<>(fields);
         if (!seen.isEmpty()) {
-            wanted.put(SEEN, Json.text(Json.of(seen)));
+            wanted.put(WaitAddress.SEEN, Json.text(Json.of(seen)));
         }
         return wanted;
     }
@@ -94,43 +86,18 @@ public final class Wanted {
     /** The field values alone. */
     public static Map<String, String> fields(Waiting wait) {
         var fields = new TreeMap<>(wait.equals());
-        fields.keySet().removeIf(key -> key.equals(SEEN) || key.startsWith(EDGE));
+        fields.keySet().removeIf(key -> key.equals(WaitAddress.SEEN) || key.startsWith(WaitAddress.EDGE));
         return fields;
-    }
-
-    /** Returns the values that a message must have to end a wait, by the names of their entries. */
-    static SortedMap<String, JsonNode> values(Map<String, String> wanted) {
-        var values = new TreeMap<String, JsonNode>();
-        wanted.forEach((key, text) -> {
-            if (key.startsWith(EDGE)) {
-                var edge = parsed(text);
-                if (edge.path("edge").asText().equals(Trigger.Edge.BECOMES.name())) {
-                    values.put(key, Matching.at(edge, "value"));
-                }
-            } else if (!key.equals(SEEN)) {
-                values.put(key, parsed(text));
-            }
-        });
-        return values;
-    }
-
-    // A rule may wait for a value beyond the limits of JSON. No message has it, and it must not stop the shard.
-    private static JsonNode parsed(String text) {
-        try {
-            return Json.parseOwn(text);
-        } catch (KontorException e) {
-            return Json.of(text);
-        }
     }
 
     /** Returns the field that an entry is about. */
     static String field(String key) {
-        return key.startsWith(EDGE) ? key.substring(EDGE.length()) : key;
+        return key.startsWith(WaitAddress.EDGE) ? key.substring(WaitAddress.EDGE.length()) : key;
     }
 
     private static Set<String> seen(Waiting wait) {
         var seen = new HashSet<String>();
-        var ids = wait.equals().get(SEEN);
+        var ids = wait.equals().get(WaitAddress.SEEN);
         if (ids != null) {
             Json.parseOwn(ids).forEach(id -> seen.add(id.asText()));
         }
@@ -149,7 +116,7 @@ public final class Wanted {
                     return Matching.equal(null, Matching.at(message.data(), field.getKey()), value);
                 })
                 && wait.equals().entrySet().stream()
-                        .allMatch(entry -> !entry.getKey().startsWith(EDGE) || crosses(entry, message.data()))
+                        .allMatch(entry -> !entry.getKey().startsWith(WaitAddress.EDGE) || crosses(entry, message.data()))
                 && !seen(wait).contains(message.id());
     }
 
@@ -159,7 +126,7 @@ public final class Wanted {
                 Trigger.Edge.valueOf(edge.get("edge").asText()),
                 edge.hasNonNull("value") ? edge.get("value") : null,
                 data.get(Triggers.BEFORE),
-                Matching.at(data, entry.getKey().substring(EDGE.length())));
+                Matching.at(data, entry.getKey().substring(WaitAddress.EDGE.length())));
     }
 
     /** Returns the number of messages to request from a store so that at least one has not been seen. */

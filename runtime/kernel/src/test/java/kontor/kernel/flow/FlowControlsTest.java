@@ -81,12 +81,12 @@ class FlowControlsTest {
 
     @Test
     void equalValuesAreOneKeyAndLongKeysStayApart() {
-        assertThat(FlowControls.text(new BigDecimal("10.00")))
-                .isEqualTo(FlowControls.text(10L))
+        assertThat(GateId.text(new BigDecimal("10.00")))
+                .isEqualTo(GateId.text(10L))
                 .isEqualTo("10");
-        assertThat(FlowControls.text(Item.Color.DARK_BLUE)).isEqualTo("dark_blue");
-        assertThat(FlowControls.text(null)).isEmpty();
+        assertThat(GateId.text(Item.Color.DARK_BLUE)).isEqualTo("dark_blue");
+        assertThat(GateId.text(null)).isEmpty();
         var start = "x".repeat(10_000);
-        assertThat(FlowControls.text(start + "a")).hasSizeLessThan(200).isNotEqualTo(FlowControls.text(start + "b"));
+        assertThat(GateId.text(start + "a")).hasSizeLessThan(200).isNotEqualTo(GateId.text(start + "b"));
     }
 }

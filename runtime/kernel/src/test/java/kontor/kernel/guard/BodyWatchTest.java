@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.RunHost;
 import org.junit.jupiter.api.Test;
 

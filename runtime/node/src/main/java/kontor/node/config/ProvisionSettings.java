@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import kontor.connectors.sql.SqlSettings;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.provision.Need;
-import kontor.kernel.provision.Provisions;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
-import kontor.kernel.sql.Databases;
+import kontor.kernel.run.Databases;
+import kontor.kernel.run.Provisions;
 
 /**
  * The configured settings, secrets and data sources of the businesses.

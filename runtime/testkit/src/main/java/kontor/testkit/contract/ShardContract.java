@@ -19,7 +19,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
-import kontor.kernel.run.Branches;
+import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -243,7 +243,7 @@ public interface ShardContract extends StoreUnderTest {
     default void branchesKeepTheirPlanAndTheirReports() {
         var message = message("m-1", "x", 1);
         accepted(1, run("r-1", 3, message, RunState.WAITING, null), message);
-        var state = EachState.of(new Branches.Plan(9, 2, true, 77), 4, List.of(1, 3), 1, 1);
+        var state = EachState.of(new BranchPlan(9, 2, true, 77), 4, List.of(1, 3), 1, 1);
         var report = new Envelope.PageDone("r", 6, 7, 1, 0)
                 .of(new Envelope.BranchEnd(
                         "r-2", at(5), new Outcome.Done(Json.object().put("value", "v"))));

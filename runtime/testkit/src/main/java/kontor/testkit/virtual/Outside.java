@@ -1,8 +1,8 @@
 package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import kontor.kernel.provision.Provisions;
 import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.Provisions;
 
 /** The outside world, behind all connectors. */
 @FunctionalInterface

@@ -7,7 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import kontor.kernel.guard.BodyWatch;
+import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
 

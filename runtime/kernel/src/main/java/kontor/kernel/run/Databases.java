@@ -1,4 +1,4 @@
-package kontor.kernel.sql;
+package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;

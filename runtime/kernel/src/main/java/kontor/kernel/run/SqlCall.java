@@ -1,9 +1,9 @@
-package kontor.kernel.sql;
+package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.function.Function;
-import kontor.kernel.run.OwnCode;
+import kontor.kernel.sql.SqlWork;
 import kontor.sdk.spi.SqlStep;
 
 /**

@@ -1,6 +1,7 @@
-package kontor.kernel.guard;
+package kontor.kernel.run;
 
 import java.time.Duration;
+import kontor.kernel.guard.Thrown;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
-package kontor.kernel.provision;
+package kontor.kernel.run;
 
-import kontor.kernel.sql.Databases;
+import kontor.kernel.provision.Resources;
+import kontor.kernel.provision.Secrets;
+import kontor.kernel.provision.Settings;
 
 /** The settings, secrets and data sources of a node or a rehearsal, and the resources that its releases have opened. */
 public record Provisions(Settings settings, Secrets secrets, Resources resources, Databases databases) {

@@ -1,4 +1,4 @@
-package kontor.kernel.lint;
+package kontor.kernel.guard;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +166,7 @@ public enum Reach {
     }
 
     /** Classifies a method of any library by its signature: it opens a connection, or is given a file. */
-    static @Nullable Reach bySignature(String name, String descriptor) {
+    public static @Nullable Reach bySignature(String name, String descriptor) {
         if (descriptor.endsWith(")Ljava/sql/Connection;")) {
             return JDBC;
         }
@@ -187,12 +187,12 @@ public enum Reach {
         return hasEffect;
     }
 
-    String what() {
+    public String what() {
         return what;
     }
 
     /** Where such a call belongs. */
-    String place() {
+    public String place() {
         return place;
     }
 }

@@ -1,0 +1,30 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Identifies a method. */
+record MethodKey(String owner, String name, String descriptor) {
+    static MethodKey of(InvokeInstruction call) {
+        return new MethodKey(
+                call.owner().asInternalName(),
+                call.name().stringValue(),
+                call.type().stringValue());
+    }
+
+    /** Returns the methods that a dynamic call names: a lambda's body, or the target of a method reference. */
+    static List<MethodKey> handles(InvokeDynamicInstruction dynamic) {
+        var found = new ArrayList<MethodKey>();
+        for (var argument : dynamic.bootstrapArgs()) {
+            if (argument instanceof DirectMethodHandleDesc handle) {
+                var owner = handle.owner().descriptorString();
+                found.add(new MethodKey(
+                        owner.substring(1, owner.length() - 1), handle.methodName(), handle.lookupDescriptor()));
+            }
+        }
+        return found;
+    }
+}

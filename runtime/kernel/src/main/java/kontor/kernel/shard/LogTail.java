@@ -1,0 +1,117 @@
+package kontor.kernel.shard;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The end of a shard's log that is not durable yet: the entities' writes in it, and those who wait for it. Safe for all threads. */
+final class LogTail {
+    private final int shard;
+    private final Consumer<ShardCommand> mailbox;
+
+    /** The last write of each entity that the store does not have yet. */
+    private final Map<Key, Stored> pendingWrites = new HashMap<>();
+
+    private final Set<Waiter> waiters = new LinkedHashSet<>();
+
+    private volatile boolean over;
+
+    private record Key(String noun, String id) {}
+
+    private record Waiter(CompletableFuture<Void> durable, boolean waitsForRoom) {}
+
+    LogTail(int shard, Consumer<ShardCommand> mailbox) {
+        this.shard = shard;
+        this.mailbox = mailbox;
+    }
+
+    synchronized void append(Stored stored) {
+        pendingWrites.put(new Key(stored.noun(), stored.id()), stored);
+        mailbox.accept(new ShardCommand.Append(stored));
+    }
+
+    /** The entity's last write, if the store does not have it yet. */
+    synchronized @Nullable Stored lastWrite(NounModel noun, String id) {
+        for (var name : noun.names()) {
+            var last = pendingWrites.get(new Key(name, id));
+            if (last != null) {
+                return last;
+            }
+        }
+        return null;
+    }
+
+    CompletionStage<Void> loadable(NounModel noun, String id) {
+        return lastWrite(noun, id) == null ? CompletableFuture.completedStage(null) : sync(true);
+    }
+
+    CompletionStage<Void> sync(boolean waitsForRoom) {
+        var waiter = new Waiter(new CompletableFuture<>(), waitsForRoom);
+        synchronized (this) {
+            if (over) {
+                return CompletableFuture.failedStage(ended());
+            }
+            waiters.add(waiter);
+        }
+        mailbox.accept(new ShardCommand.Sync(waiter));
+        return waiter.durable();
+    }
+
+    synchronized void written(ShardRecord record) {
+        for (var stored : record.entities()) {
+            pendingWrites.computeIfPresent(
+                    new Key(stored.noun(), stored.id()),
+                    (_, last) -> last.event().version() == stored.event().version() ? null : last);
+        }
+    }
+
+    void synced(Effect.Synced effect) {
+        var waiter = (Waiter) effect.waiter();
+        synchronized (this) {
+            waiters.remove(waiter);
+        }
+        waiter.durable().complete(null);
+    }
+
+    void refused(Throwable cause) {
+        if (cause instanceof KontorException full && full.code().equals(Store.DISK_FULL)) {
+            fail(waiter -> !waiter.waitsForRoom(), full);
+        }
+    }
+
+    void end() {
+        over = true;
+        fail(_ -> true, ended());
+    }
+
+    boolean isOver() {
+        return over;
+    }
+
+    private void fail(Predicate<Waiter> which, KontorException reason) {
+        List<Waiter> failed;
+        synchronized (this) {
+            failed = waiters.stream().filter(which).toList();
+            failed.forEach(waiters::remove);
+        }
+        failed.forEach(waiter -> waiter.durable().completeExceptionally(reason));
+    }
+
+    private KontorException ended() {
+        return new KontorException(
+                Code.SHARD_MOVED,
+                "shard " + shard + " restarted or moved before its decisions were durable; try again");
+    }
+}
