@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicInteger;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.UnreadableRows;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,5 +60,6 @@ final class Unloading {
             }
         }
         Json.forgetClasses();
+        UnreadableRows.forgetClasses();
     }
 }

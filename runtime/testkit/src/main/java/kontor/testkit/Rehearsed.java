@@ -14,6 +14,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.UnreadableRows;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Filter;
@@ -57,7 +58,7 @@ public final class Rehearsed {
     }
 
     private static <E> E value(EntityState state, Class<E> type) {
-        return Objects.requireNonNull(Json.row(Json.of(state.state()), type));
+        return Objects.requireNonNull(UnreadableRows.read(Json.of(state.state()), type));
     }
 
     /** All entities of a noun, by id. */

@@ -2,6 +2,7 @@ package kontor.kernel.entity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import kontor.sdk.words.Change;
 
@@ -42,5 +43,15 @@ public sealed interface EntityCommand {
      * @param kind the operation
      * @param value the operand, as JSON
      */
-    record FieldChange(String field, Change.Kind kind, JsonNode value) {}
+    record FieldChange(String field, Change.Kind kind, JsonNode value) {
+        /** Returns the changes in their JSON. */
+        public static List<FieldChange> in(JsonNode changes) {
+            var result = new ArrayList<FieldChange>();
+            changes.forEach(change -> result.add(new FieldChange(
+                    change.get("field").asText(),
+                    Change.Kind.valueOf(change.get("kind").asText()),
+                    change.get("value"))));
+            return result;
+        }
+    }
 }

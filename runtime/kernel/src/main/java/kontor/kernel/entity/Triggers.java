@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.Names;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored.Caused;
 import kontor.kernel.message.Cause;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages that a write of an entity causes: {@code created}, {@code updated}, {@code deleted}, and triggers. */
 public final class Triggers {
     /** The member of a {@linkplain Model#written written} message with the field's previous value; a new entity has none. */
-    public static final String BEFORE = "$before";
+    public static final String BEFORE = Names.BEFORE;
 
     private Triggers() {}
 

@@ -35,10 +35,10 @@ public final class Gates {
     public interface Host extends Gate.Host {
         /** Puts a row, or deletes it. */
         @Override
-void store(String name, @Nullable FlowRow row);
+        void store(String name, @Nullable FlowRow row);
 
         @Override
-void send(int shard, GateSignal signal);
+        void send(int shard, GateSignal signal);
     }
 
     /** Loads a stored entry. */

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeMap;
+import kontor.kernel.Names;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
-import kontor.kernel.shard.EachPage;
 import kontor.sdk.spi.Code;
 
 /**
@@ -26,7 +26,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
 
     /** Calls the author's functions, which may throw. The rows of an {@code each} have the keys of their parent. */
     public static RunKeys of(Model model, RuleModel rule, Message given) {
-        if (given.type().equals(EachPage.TYPE)) {
+        if (given.type().equals(Names.PAGE)) {
             var inherited = given.data().get(INHERITED);
             return inherited == null ? NONE : Wire.of(inherited, RunKeys.class);
         }
@@ -49,7 +49,7 @@ public record RunKeys(Map<String, String> keys, int priority) {
      * @throws Guard.Failure if one of them has no value
      */
     public static RunKeys of(Model model, RuleModel rule, Message message, Guard guard) {
-        var needed = hasFunctions(rule.flow()) && !message.type().equals(EachPage.TYPE);
+        var needed = hasFunctions(rule.flow()) && !message.type().equals(Names.PAGE);
         return (needed ? guard : Guard.INLINE)
                 .call(model.release(), rule.name(), message, () -> of(model, rule, message));
     }

@@ -14,8 +14,8 @@ final class GuardedCall<T> implements Runnable {
     private @Nullable T value;
     private @Nullable Failed failure;
 
-/** An exception of the code, and its description. */
-record Failed(String description, Throwable thrown) {}
+    /** An exception of the code, and its description. */
+    record Failed(String description, Throwable thrown) {}
 
     GuardedCall(Supplier<T> code) {
         this.code = code;

@@ -1,13 +1,10 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.instruction.FieldInstruction;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -32,16 +29,9 @@ public final class BusinessCode {
     private final Wires wires;
     private final Model model;
     private final List<Need> needs;
-    private final List<DeterminismLint.Finding> findings = new ArrayList<>();
-    private final Map<String, Facts> byFingerprint = new HashMap<>();
-    private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
-    private final Map<String, Object> lambdas = new HashMap<>();
+    private final RuleFacts facts;
     private final Supplier<OutsideScan> scan;
     private @Nullable List<OutsideCall> outside;
-
-    private record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
-        static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
-    }
 
     /** A wait in a rule's code that no message can end. */
     public record FutileWait(String rule, String type, String problem) {}
@@ -57,7 +47,7 @@ public final class BusinessCode {
             Function<String, byte @Nullable []> classes) {
         this.wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
-        var code = new RuleCode(classes);
+        this.facts = new RuleFacts(new RuleCode(classes), wires);
         var own = BusinessClasses.of(businesses, classes);
         this.needs = NeedScan.of(
                 own,
@@ -67,10 +57,7 @@ public final class BusinessCode {
                         .map(Class::getClassLoader)
                         .orElse(null));
         this.scan = () -> new OutsideScan(businesses, classes);
-        this.model = ModelBuilder.buildNaming(indexes, businesses, (rule, lambda) -> {
-                    lambdas.put(rule, lambda);
-                    return analyze(code.read(lambda));
-                })
+        this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read)
                 .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)));
     }
 
@@ -82,35 +69,6 @@ public final class BusinessCode {
             throw new KontorException(
                     Code.BUSINESS_NOT_LOADED, "the vocabulary " + name + " is not there; build its jar again", e);
         }
-    }
-
-    private String analyze(RuleCode.Reading rule) {
-        var words = new TreeSet<String>();
-        var waits = new ArrayList<WaitScan.Wait>();
-        for (var method : rule.methods()) {
-            waits.addAll(new WaitScan(wires).read(method.model()));
-            method.model()
-                    .code()
-                    .ifPresent(code -> code.forEach(element -> {
-                        var word = element instanceof FieldInstruction load ? word(load) : null;
-                        if (word != null) {
-                            words.add(word);
-                        }
-                    }));
-        }
-        findings.addAll(rule.findings());
-        var fingerprint = rule.fingerprint();
-        byFingerprint.put(fingerprint, new Facts(rule.does(wires), words, waits));
-        races.computeIfAbsent(fingerprint, _ -> rule.checkThenAct());
-        return fingerprint;
-    }
-
-    private @Nullable String word(FieldInstruction load) {
-        var type = load.type().stringValue();
-        var noun = type.startsWith("L") ? wires.noun(type.substring(1, type.length() - 1)) : null;
-        return noun == null
-                ? wires.verb(load.owner().asInternalName(), load.name().stringValue())
-                : noun;
     }
 
     /** Returns the model of this code, without other releases. */
@@ -125,7 +83,7 @@ public final class BusinessCode {
 
     /** Returns the places that would behave differently on replay. */
     public List<DeterminismLint.Finding> findings() {
-        return findings;
+        return facts.findings();
     }
 
     /**
@@ -137,7 +95,7 @@ public final class BusinessCode {
             var reading = scan.get();
             var all = new ArrayList<>(reading.loading());
             for (var rule : model.rules()) {
-                var lambda = lambdas.get(rule.name());
+                var lambda = facts.lambda(rule);
                 if (lambda != null && !isBuiltIn(rule.name())) {
                     all.addAll(reading.rule(rule.name(), lambda));
                 }
@@ -154,7 +112,7 @@ public final class BusinessCode {
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
         for (var rule : model.rules()) {
-            var race = races.get(rule.fingerprint());
+            var race = facts.race(rule);
             if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {
                 warnings.add(
                         Code.CHECK_THEN_ACT + " rule " + rule.name() + " reads (line " + race.read()
@@ -181,22 +139,18 @@ public final class BusinessCode {
 
     /** A rule's effects. */
     public List<Flow.Does> does(RuleModel rule) {
-        return facts(rule).does();
+        return facts.of(rule).does();
     }
 
     /** The nouns and verbs that a rule's code names. */
     public Set<String> words(RuleModel rule) {
-        return facts(rule).words();
-    }
-
-    private Facts facts(RuleModel rule) {
-        return byFingerprint.getOrDefault(rule.fingerprint(), Facts.NONE);
+        return facts.of(rule).words();
     }
 
     public List<FutileWait> futileWaits() {
         var futile = new ArrayList<FutileWait>();
         for (var rule : model.rules()) {
-            for (var wait : facts(rule).waits()) {
+            for (var wait : facts.of(rule).waits()) {
                 var verb = model.verb(wait.type());
                 var reason = verb == null ? null : Wanted.whyNever(verb, wait.fields());
                 if (reason != null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the calls of one rule, or of the loading of businesses, shortest ways first. Outside {@link Bodies} it looks for
  * a {@link Reach}, inside them for words.
  */
-final class CallWalk  {
+final class CallWalk {
     /** A client reaches its socket in a few calls. Any large library reaches a file or a URL in many. */
     private static final int LIBRARY_DEPTH = 4;
 
@@ -33,7 +33,7 @@ final class CallWalk  {
     private static final Set<String> CALLBACKS = Set.of("run", "call", "get", "accept", "apply", "test", "compare");
 
     private final ClassIndex classes;
-private final UseIndex uses;
+    private final UseIndex uses;
     private final @Nullable String rule;
     private final Dispatch dispatch;
     private final Deque<Frame> waiting = new ArrayDeque<>();
@@ -51,7 +51,7 @@ private final UseIndex uses;
 
     private CallWalk(ClassIndex classes, UseIndex uses, @Nullable String rule) {
         this.classes = classes;
-this.uses = uses;
+        this.uses = uses;
         this.rule = rule;
         this.dispatch = new Dispatch(classes);
     }

@@ -70,8 +70,7 @@ final class CheckThenAct {
     private void take(CodeElement element) {
         switch (element) {
             case LineNumber number -> line = number.line();
-            case InvokeDynamicInstruction lambda ->
-                MethodKey.handles(lambda).forEach(this::call);
+            case InvokeDynamicInstruction lambda -> MethodKey.handles(lambda).forEach(this::call);
             case InvokeInstruction call ->
                 call(new MethodKey(
                         call.owner().asInternalName(),

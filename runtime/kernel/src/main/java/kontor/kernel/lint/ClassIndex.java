@@ -116,8 +116,8 @@ final class ClassIndex {
     }
 
     /** Like {@link #resolve}, but returns null for a method of a library. */
-@Nullable
-Method ownMethod(MethodKey key) {
+    @Nullable
+    Method ownMethod(MethodKey key) {
         return isOwn(key.owner()) ? resolve(key) : null;
     }
 }

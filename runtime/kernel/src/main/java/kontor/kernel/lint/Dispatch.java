@@ -30,7 +30,6 @@ final class Dispatch {
 
     Dispatch(ClassIndex classes) {
         this.classes = classes;
-        
     }
 
     /** Adds the objects that other code has left behind, and those of its lambdas that no field holds. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the {@link OutsideCall}s of businesses in their class files, without executing any of their code. */
 public final class OutsideScan {
     private final ClassIndex classes;
-private final UseIndex uses;
+    private final UseIndex uses;
     private final CallWalk loading;
     private final Map<String, Use.Field> ruleFields = new HashMap<>();
 
@@ -30,7 +30,7 @@ private final UseIndex uses;
         this.classes =
                 new ClassIndex(files, authors.stream().map(OutsideScan::name).toList());
         this.uses = new UseIndex(classes);
-this.loading = new CallWalk(classes, uses);
+        this.loading = new CallWalk(classes, uses);
         for (var business : authors) {
             var name = name(business);
             holder(name, business.getSimpleName());

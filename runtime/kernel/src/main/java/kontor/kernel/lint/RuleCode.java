@@ -94,8 +94,7 @@ public final class RuleCode {
             var replace = lambda.getClass().getDeclaredMethod("writeReplace");
             replace.setAccessible(true);
             return replace.invoke(lambda) instanceof SerializedLambda form
-                    ? new MethodKey(
-                            form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
+                    ? new MethodKey(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature())
                     : null;
         } catch (ReflectiveOperationException e) {
             // An ordinary class, not a lambda.

@@ -19,7 +19,8 @@ final class UseIndex {
     List<Use> of(Method method) {
         return uses.computeIfAbsent(method.key(), _ -> {
             try {
-                return UseReader.read(method, number -> classes.isOwn(method.key().owner()) && bodies.isBody(method, number));
+                return UseReader.read(
+                        method, number -> classes.isOwn(method.key().owner()) && bodies.isBody(method, number));
             } catch (IllegalArgumentException damaged) {
                 return List.of();
             }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import kontor.kernel.Limits;
+import kontor.kernel.Names;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
-import kontor.kernel.webhook.IncomingWebhook;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -73,11 +73,11 @@ public final class Admission {
                     "/type",
                     inbound.type() + " is sent by the node alone; see the routes of webhooks in GET /openapi.json");
         }
-        if (inbound.source().startsWith(IncomingWebhook.SOURCE)) {
+        if (inbound.source().startsWith(Names.WEBHOOK_SOURCE)) {
             throw Refusal.at(
                     Code.RESERVED_SOURCE,
                     "/source",
-                    "sources that begin with " + IncomingWebhook.SOURCE
+                    "sources that begin with " + Names.WEBHOOK_SOURCE
                             + " belong to verified webhooks; use another one");
         }
         if (!verb.external()) {

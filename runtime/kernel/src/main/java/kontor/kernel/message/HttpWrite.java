@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.Names;
 import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
@@ -21,7 +23,6 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.WebhookWords;
-import kontor.kernel.personal.Erasure;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes to entities over HTTP. They are validated here, and then executed in a run like any other write. */
 public final class HttpWrite {
     /** The type of the message that carries such a write. */
-    public static final String TYPE = "kontor.write";
+    public static final String TYPE = Names.WRITE;
     /** The source of that message. */
     public static final String SOURCE = "/http/db";
 
@@ -138,7 +139,7 @@ public final class HttpWrite {
     /** Translates a write of any release into the names of a model. */
     static Message translate(Message write, Model model) {
         var noun = model.noun(write.data().path("noun").asText());
-        if (noun == null || write.hash().equals(Erasure.HASH)) {
+        if (noun == null || write.hash().equals(Erased.HASH)) {
             return write;
         }
         var data = write.data().<ObjectNode>deepCopy().put("noun", noun.name());
@@ -234,11 +235,6 @@ public final class HttpWrite {
 
     /** Returns the changes in the data of a message of this type. */
     public static List<FieldChange> changes(JsonNode changes) {
-        var result = new ArrayList<FieldChange>();
-        changes.forEach(change -> result.add(new FieldChange(
-                change.get("field").asText(),
-                Change.Kind.valueOf(change.get("kind").asText()),
-                change.get("value"))));
-        return result;
+        return FieldChange.in(changes);
     }
 }

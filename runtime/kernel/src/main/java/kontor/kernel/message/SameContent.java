@@ -3,8 +3,8 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.Model;
-import kontor.kernel.personal.Erasure;
 
 /**
  * Compares the content of two messages. Programs write one value in several ways: 29.90 and 29.9, or the members of an
@@ -22,7 +22,7 @@ public final class SameContent {
         return a.hash().equals(b.hash())
                 || a.type().equals(b.type())
                         && a.subject().equals(b.subject())
-                        && (b.hash().equals(Erasure.HASH) || Equivalence.test(comparableData(a), comparableData(b)));
+                        && (b.hash().equals(Erased.HASH) || Equivalence.test(comparableData(a), comparableData(b)));
     }
 
     /** Returns whether a message repeats a stored one, which may have the names of another release. */

@@ -1,21 +1,42 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
+import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
-/** Reads enum constants from their wire names. */
+/** Writes and reads enum constants by their wire names. */
 final class EnumsInLowerCase extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1L;
+
+    static String wireName(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    @SuppressWarnings("rawtypes")
+    static JsonSerializer<Enum> serializer() {
+        return new StdSerializer<>(Enum.class) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public void serialize(Enum value, JsonGenerator out, SerializerProvider provider) throws IOException {
+                out.writeString(wireName(value));
+            }
+        };
+    }
 
     @Override
     public JsonDeserializer<?> modifyEnumDeserializer(
@@ -47,7 +68,7 @@ final class EnumsInLowerCase extends BeanDeserializerModifier {
         ByWireName(Class<?> type) {
             super(type);
             for (var constant : type.getEnumConstants()) {
-                constants.put(Json.wireName((Enum<?>) constant), constant);
+                constants.put(wireName((Enum<?>) constant), constant);
             }
         }
 

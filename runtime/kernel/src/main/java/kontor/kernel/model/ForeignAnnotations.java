@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -19,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class ForeignAnnotations extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
+    private final JsonMapper mapper;
+
+    ForeignAnnotations(JsonMapper mapper) {
+        this.mapper = mapper;
+    }
+
     @Override
     protected <A extends Annotation> @Nullable A _findAnnotation(Annotated annotated, Class<A> type) {
         var found = annotated.getAnnotation(type);
@@ -26,7 +33,7 @@ final class ForeignAnnotations extends JacksonAnnotationIntrospector {
         if (found != null || !(owner.getClassLoader() instanceof ReleaseContext)) {
             return found;
         }
-        var namesake = namesake(type, owner.getClassLoader());
+        var namesake = ForeignCode.namesake(type, owner.getClassLoader());
         var foreign = namesake == type ? null : annotated.getAnnotation(namesake.asSubclass(Annotation.class));
         return foreign == null ? null : as(type, foreign);
     }
@@ -50,17 +57,17 @@ final class ForeignAnnotations extends JacksonAnnotationIntrospector {
 
     @Override
     public @Nullable Object findSerializer(Annotated annotated) {
-        return ForeignCode.serializer(super.findSerializer(annotated));
+        return ForeignCode.serializer(mapper, super.findSerializer(annotated));
     }
 
     @Override
     public @Nullable Object findContentSerializer(Annotated annotated) {
-        return ForeignCode.serializer(super.findContentSerializer(annotated));
+        return ForeignCode.serializer(mapper, super.findContentSerializer(annotated));
     }
 
     @Override
     public @Nullable Object findNullSerializer(Annotated annotated) {
-        return ForeignCode.serializer(super.findNullSerializer(annotated));
+        return ForeignCode.serializer(mapper, super.findNullSerializer(annotated));
     }
 
     @Override
@@ -70,12 +77,12 @@ final class ForeignAnnotations extends JacksonAnnotationIntrospector {
 
     @Override
     public @Nullable Object findDeserializer(Annotated annotated) {
-        return ForeignCode.deserializer(super.findDeserializer(annotated));
+        return ForeignCode.deserializer(mapper, super.findDeserializer(annotated));
     }
 
     @Override
     public @Nullable Object findContentDeserializer(Annotated annotated) {
-        return ForeignCode.deserializer(super.findContentDeserializer(annotated));
+        return ForeignCode.deserializer(mapper, super.findContentDeserializer(annotated));
     }
 
     @Override
@@ -108,15 +115,6 @@ final class ForeignAnnotations extends JacksonAnnotationIntrospector {
         return ForeignCode.naming(super.findNamingStrategy(annotated));
     }
 
-    /** Returns another loader's class of the same name, or the given class if there is none. */
-    static Class<?> namesake(Class<?> type, ClassLoader loader) {
-        try {
-            return Class.forName(type.getName(), false, loader);
-        } catch (ClassNotFoundException e) {
-            return type;
-        }
-    }
-
     private static <A> A as(Class<A> type, Annotation foreign) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> switch (method.getName()) {
@@ -141,7 +139,7 @@ final class ForeignAnnotations extends JacksonAnnotationIntrospector {
             case Enum<?> constant -> type.getField(constant.name()).get(null);
             case Class<?> named
             when named.getName().startsWith("com.fasterxml.jackson.") && !ForeignCode.isTree(named) ->
-                namesake(named, Json.class.getClassLoader());
+                ForeignCode.namesake(named, ForeignAnnotations.class.getClassLoader());
             case Object[] values -> {
                 var all = (Object[]) Array.newInstance(type.componentType(), values.length);
                 for (int i = 0; i < all.length; i++) {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleDeserializers;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.module.SimpleSerializers;
@@ -33,10 +34,10 @@ final class ForeignCode {
     private ForeignCode() {}
 
     /** Returns a module for the trees of a business's own Jackson. */
-    static SimpleModule trees() {
+    static SimpleModule trees(JsonMapper mapper) {
         var module = new SimpleModule("kontor-foreign-trees");
-        module.setSerializers(new TreeSerializers());
-        module.setDeserializers(new TreeDeserializers());
+        module.setSerializers(new TreeSerializers(mapper));
+        module.setDeserializers(new TreeDeserializers(mapper));
         return module;
     }
 
@@ -48,7 +49,16 @@ final class ForeignCode {
     private static boolean isForeign(Class<?> type, Class<?> kind) {
         return type.getClassLoader() instanceof ReleaseContext
                 && !kind.isAssignableFrom(type)
-                && ForeignAnnotations.namesake(kind, type.getClassLoader()).isAssignableFrom(type);
+                && namesake(kind, type.getClassLoader()).isAssignableFrom(type);
+    }
+
+    /** Returns another loader's class of the same name, or the given class if there is none. */
+    static Class<?> namesake(Class<?> type, ClassLoader loader) {
+        try {
+            return Class.forName(type.getName(), false, loader);
+        } catch (ClassNotFoundException e) {
+            return type;
+        }
     }
 
     private static OwnJackson jackson(Class<?> type) {
@@ -59,12 +69,12 @@ final class ForeignCode {
         return named instanceof Class<?> type && isForeign(type, kind) ? adapter.apply(type) : named;
     }
 
-    static @Nullable Object serializer(@Nullable Object named) {
-        return adapted(named, JsonSerializer.class, type -> new Writer(jackson(type), type));
+    static @Nullable Object serializer(JsonMapper mapper, @Nullable Object named) {
+        return adapted(named, JsonSerializer.class, type -> new Writer(mapper, jackson(type), type));
     }
 
-    static @Nullable Object deserializer(@Nullable Object named) {
-        return adapted(named, JsonDeserializer.class, Reader::new);
+    static @Nullable Object deserializer(JsonMapper mapper, @Nullable Object named) {
+        return adapted(named, JsonDeserializer.class, type -> new Reader(mapper, type));
     }
 
     static @Nullable Object keySerializer(@Nullable Object named) {
@@ -101,30 +111,34 @@ final class ForeignCode {
     }
 
     private static final class Writer extends JsonSerializer<Object> {
+        private final JsonMapper mapper;
         private final OwnJackson jackson;
         private final @Nullable Class<?> serializer;
 
-        Writer(OwnJackson jackson, @Nullable Class<?> serializer) {
+        Writer(JsonMapper mapper, OwnJackson jackson, @Nullable Class<?> serializer) {
+            this.mapper = mapper;
             this.jackson = jackson;
             this.serializer = serializer;
         }
 
         @Override
         public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            provider.defaultSerializeValue(Json.parseOwn(jackson.write(serializer, value)), out);
+            provider.defaultSerializeValue(JsonText.read(mapper, jackson.write(serializer, value)), out);
         }
     }
 
     private static final class Reader extends JsonDeserializer<Object> {
+        private final JsonMapper mapper;
         private final Class<?> deserializer;
 
-        Reader(Class<?> deserializer) {
+        Reader(JsonMapper mapper, Class<?> deserializer) {
+            this.mapper = mapper;
             this.deserializer = deserializer;
         }
 
         @Override
         public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            var json = Json.text(context.readTree(in));
+            var json = JsonText.of(mapper, context.readTree(in));
             try {
                 return jackson(deserializer).read(deserializer, json);
             } catch (RuntimeException e) {
@@ -156,42 +170,55 @@ final class ForeignCode {
 
         private JavaType[] parameters(TypeFactory types) {
             return types.findTypeParameters(
-                    types.constructType(converter),
-                    ForeignAnnotations.namesake(Converter.class, converter.getClassLoader()));
+                    types.constructType(converter), namesake(Converter.class, converter.getClassLoader()));
         }
     }
 
     private static final class TreeSerializers extends SimpleSerializers {
         private static final long serialVersionUID = 1L;
 
+        private final JsonMapper mapper;
+
+        TreeSerializers(JsonMapper mapper) {
+            this.mapper = mapper;
+        }
+
         @Override
         public @Nullable JsonSerializer<?> findSerializer(
                 SerializationConfig config, JavaType type, BeanDescription description) {
             var raw = type.getRawClass();
-            return isForeign(raw, JsonSerializable.class) ? new Writer(jackson(raw), null) : null;
+            return isForeign(raw, JsonSerializable.class) ? new Writer(mapper, jackson(raw), null) : null;
         }
     }
 
     private static final class TreeDeserializers extends SimpleDeserializers {
         private static final long serialVersionUID = 1L;
 
+        private final JsonMapper mapper;
+
+        TreeDeserializers(JsonMapper mapper) {
+            this.mapper = mapper;
+        }
+
         @Override
         public @Nullable JsonDeserializer<?> findBeanDeserializer(
                 JavaType type, DeserializationConfig config, BeanDescription description) {
-            return isForeign(type.getRawClass(), JsonNode.class) ? new TreeReader(type.getRawClass()) : null;
+            return isForeign(type.getRawClass(), JsonNode.class) ? new TreeReader(mapper, type.getRawClass()) : null;
         }
     }
 
     private static final class TreeReader extends JsonDeserializer<Object> {
+        private final JsonMapper mapper;
         private final Class<?> type;
 
-        TreeReader(Class<?> type) {
+        TreeReader(JsonMapper mapper, Class<?> type) {
+            this.mapper = mapper;
             this.type = type;
         }
 
         @Override
         public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            var tree = jackson(type).tree(Json.text(context.readTree(in)));
+            var tree = jackson(type).tree(JsonText.of(mapper, context.readTree(in)));
             return type.isInstance(tree)
                     ? tree
                     : context.reportInputMismatch(type, "expected a value of %s", type.getSimpleName());

@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +52,11 @@ public final class HalfCharacters {
     /**
      * Returns a JSON pointer to the first string or member name with an unpaired surrogate, or null if there is none.
      */
-    static @Nullable String place(byte[] utf8) {
+    static @Nullable String place(JsonMapper mapper, byte[] utf8) {
         if (!mayHave(utf8)) {
             return null;
         }
-        try (JsonParser parser = Json.MAPPER.createParser(utf8)) {
+        try (JsonParser parser = mapper.createParser(utf8)) {
             for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 var isText = token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME;
                 if (isText && in(parser.getText())) {

@@ -25,16 +25,12 @@ import com.fasterxml.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.regex.Pattern;
 import kontor.kernel.message.Refusal;
 import kontor.sdk.KontorException;
 import kontor.sdk.Ref;
@@ -47,40 +43,31 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json {
     /** The maximum nesting depth of JSON from outside; deeper JSON is refused. */
-    public static final int MAX_DEPTH = 64;
-
-    /** A place in Jackson's messages. */
-    private static final Pattern PLACE = Pattern.compile("\\[Source: [^]]*line: (\\d+), column: (\\d+)]");
-
-    /** The parts of Jackson's messages that name its settings, which a sender cannot change. */
-    private static final Pattern SETTING = Pattern.compile(": enable `[^`]*` to allow|, from `[^`]*`"
-            + "| \\(not recognized as one since [^)]*\\)| \\(bound as `[^`]*`\\): not allowed as per `[^`]*`");
+    public static final int MAX_DEPTH = JsonText.MAX_DEPTH;
 
     // By default Jackson pools its buffers per thread, and each run has a new thread.
-    static final JsonMapper MAPPER = AddedComponents.omitWhenNull(JsonMapper.builder(JsonFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.newBoundedPool(64))
-                    .build()))
-            .addModule(new JavaTimeModule())
-            .addModule(wireForms())
-            .addModule(ForeignCode.trees())
-            .annotationIntrospector(new ForeignAnnotations())
-            .accessorNaming(new ComponentsOnly())
-            .nodeFactory(new StorableNodes())
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
-
-            // Otherwise an emoji takes twelve bytes, while the limits count four.
-            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
-            .disable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            // An offset is not enough: a month later the zone may have another one.
-            .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
-            .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-            .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-            .build();
+    static final JsonMapper MAPPER =
+            withForeignCode(AddedComponents.omitWhenNull(JsonMapper.builder(JsonFactory.builder()
+                            .recyclerPool(JsonRecyclerPools.newBoundedPool(64))
+                            .build()))
+                    .addModule(new JavaTimeModule())
+                    .addModule(wireForms())
+                    .accessorNaming(new ComponentsOnly())
+                    .nodeFactory(new StorableNodes())
+                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+                    // Otherwise an emoji takes twelve bytes, while the limits count four.
+                    .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+                    .disable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+                    // An offset is not enough: a month later the zone may have another one.
+                    .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                    .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                    .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                    .build());
 
     /** Reads JSON from outside, within Jackson's limits for the length of names and numbers. */
     private static final JsonMapper LIMITED = MAPPER.copy();
@@ -135,7 +122,6 @@ public final class Json {
     /** Clears the caches of class metadata, so that the classes of a release can be unloaded. */
     public static void forgetClasses() {
         MAPPER.clearCaches();
-        UnreadableRows.forgetClasses();
     }
 
     /** An empty object. */
@@ -150,44 +136,22 @@ public final class Json {
 
     /** Parses text from outside. Refused (KON-1400) if it is not JSON, or beyond the limits for nesting, names and numbers. */
     public static JsonNode parse(String text) {
-        return read(LIMITED, text);
+        return JsonText.read(LIMITED, text);
     }
 
     /** Parses UTF-8 like {@link #parse(String)}. Refused (KON-1400) if it is empty, too. */
     public static JsonNode parse(byte[] utf8) {
-        return read(LIMITED, utf8);
+        return JsonText.read(LIMITED, utf8);
     }
 
     /** Parses what a node has stored or answered, which may be beyond the limits for JSON from outside. */
     public static JsonNode parseOwn(String text) {
-        return read(MAPPER, text);
+        return JsonText.read(MAPPER, text);
     }
 
     /** Parses UTF-8 like {@link #parseOwn(String)}. */
     public static JsonNode parseOwn(byte[] utf8) {
-        return read(MAPPER, utf8);
-    }
-
-    private static JsonNode read(JsonMapper mapper, String text) {
-        try {
-            return mapper.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw malformed(e);
-        }
-    }
-
-    private static JsonNode read(JsonMapper mapper, byte[] utf8) {
-        try {
-            var node = mapper.readTree(utf8);
-            if (node instanceof MissingNode) {
-                throw new KontorException(Code.MALFORMED_REQUEST, "the body is empty; expected JSON");
-            }
-            return node;
-        } catch (JsonProcessingException e) {
-            throw malformed(e);
-        } catch (IOException e) {
-            throw new KontorException(Code.MALFORMED_REQUEST, "the body could not be read as UTF-8 JSON");
-        }
+        return JsonText.read(MAPPER, utf8);
     }
 
     /**
@@ -195,7 +159,7 @@ public final class Json {
      * unchanged.
      */
     public static JsonNode parseWhole(byte[] utf8) {
-        var half = HalfCharacters.place(utf8);
+        var half = HalfCharacters.place(MAPPER, utf8);
         if (half != null) {
             throw Refusal.at(
                     Code.HALF_CHARACTER,
@@ -210,27 +174,9 @@ public final class Json {
         return parseWhole(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static KontorException malformed(JsonProcessingException e) {
-        var at = e.getLocation();
-        var where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-        var problem = PLACE.matcher(e.getOriginalMessage()).replaceAll("line $1, column $2");
-        return new KontorException(
-                Code.MALFORMED_REQUEST,
-                "not JSON" + where + ": " + SETTING.matcher(problem).replaceAll(""));
-    }
-
     /** Writes compact text. */
     public static String text(JsonNode node) {
-        return JsonText.of(node);
-    }
-
-    /** Writes compact text with Jackson's generator. */
-    static String generated(JsonNode node) {
-        try {
-            return MAPPER.writeValueAsString(node);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return JsonText.of(MAPPER, node);
     }
 
     /** Writes compact UTF-8. */
@@ -275,19 +221,10 @@ public final class Json {
         }
     }
 
-    /** Converts a stored entity to its record, also if its person was forgotten. Refused (KON-1422) if it does not fit. */
-    public static <T> @Nullable T row(JsonNode node, Class<T> type) {
-        try (var _ = ReleaseContext.enter(type)) {
-            return MAPPER.treeToValue(node, type);
-        } catch (JsonProcessingException e) {
-            return UnreadableRows.despite(e, node, type);
-        }
-    }
-
     private static SimpleModule wireForms() {
         var module = new SimpleModule("kontor-wire");
         module.setKeyDeserializers(new UnreadableKeys());
-        return module.addSerializer(enumSerializer())
+        return module.addSerializer(EnumsInLowerCase.serializer())
                 .addSerializer(Ref.class, new JsonSerializer<>() {
                     @Override
                     public void serialize(Ref value, JsonGenerator out, SerializerProvider provider)
@@ -299,21 +236,14 @@ public final class Json {
                 .addDeserializer(Ref.class, new RefDeserializer(null));
     }
 
-    @SuppressWarnings("rawtypes")
-    private static JsonSerializer<Enum> enumSerializer() {
-        return new StdSerializer<>(Enum.class) {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            public void serialize(Enum value, JsonGenerator out, SerializerProvider provider) throws IOException {
-                out.writeString(wireName(value));
-            }
-        };
+    private static JsonMapper withForeignCode(JsonMapper mapper) {
+        mapper.registerModule(ForeignCode.trees(mapper)).setAnnotationIntrospector(new ForeignAnnotations(mapper));
+        return mapper;
     }
 
     /** Returns an enum constant's wire name: {@code PAST_DUE} gives {@code past_due}. */
     public static String wireName(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+        return EnumsInLowerCase.wireName(constant);
     }
 
     private static final class RefDeserializer extends StdDeserializer<Ref<?>>

@@ -11,14 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.webhook.EventPatterns;
-import kontor.kernel.webhook.ForwardRule;
-import kontor.kernel.webhook.IncomingWebhook;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.words.Trigger;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +31,14 @@ public final class Model {
     private volatile Map<String, List<RuleModel>> byType = Map.of();
     private final Map<String, List<Trigger<?>>> triggers;
     private final List<String> businesses;
-    private final Map<Class<?>, NounModel> byRecord = new HashMap<>();
     private final List<RuleModel> wildcards;
     private final Deployment deployment;
+    private final Lexicon lexicon;
     private final PersonalData personal;
     private final Set<String> awaited = new TreeSet<>();
     private final Map<String, List<String>> watched = new HashMap<>();
-    /** Maps each name that a noun, a type or a rule has in other releases to its name in this one. */
-    private final Map<String, String> nounAliases = new HashMap<>();
 
-    private final Map<String, String> typeAliases = new HashMap<>();
-    private final Map<String, String> ruleAliases = new HashMap<>();
+    private final Map<String, String> ruleAliases;
 
     Model(
             Map<String, NounModel> nouns,
@@ -62,23 +56,16 @@ public final class Model {
         this.businesses = businesses;
         this.wildcards = rules.values().stream()
                 .filter(rule ->
-                        rule.listens() instanceof Listens.ToAny && !rule.name().equals(ForwardRule.NAME))
+                        rule.listens() instanceof Listens.ToAny && !rule.name().equals(Names.FORWARD_RULE))
                 .toList();
         deployment.awaited().forEach(type -> awaited.addAll(lineage.spellings(type)));
-        this.nouns.values().forEach(noun -> {
-            byRecord.put(noun.noun().type(), noun);
-            watch(noun);
-        });
+        this.nouns.values().forEach(this::watch);
         byType = listenersByType(verbs.keySet());
-        alias(nounAliases, nouns.keySet(), name -> lineage.part(name).names());
-        alias(ruleAliases, rules.keySet(), name -> lineage.part(name).names());
-        alias(typeAliases, this.verbs.keySet(), lineage::spellings);
-        this.personal = new PersonalData(this);
-    }
-
-    private static void alias(Map<String, String> aliases, Set<String> present, Function<String, List<String>> names) {
-        present.forEach(name -> names.apply(name).forEach(other -> aliases.put(other, name)));
-        aliases.keySet().removeAll(present);
+        this.ruleAliases =
+                Lexicon.aliases(rules.keySet(), name -> lineage.part(name).names());
+        this.lexicon =
+                new Lexicon(this.nouns, this.verbs, name -> lineage.part(name).names(), lineage::spellings);
+        this.personal = new PersonalData(lexicon);
     }
 
     private void watch(NounModel noun) {
@@ -122,6 +109,11 @@ public final class Model {
 
     public Deployment deployment() {
         return deployment;
+    }
+
+    /** Returns its nouns and verbs. Internal. */
+    public Lexicon lexicon() {
+        return lexicon;
     }
 
     /** Returns the locations of personal values. */
@@ -225,9 +217,9 @@ public final class Model {
      */
     public void forward(Collection<String> patterns) {
         var next = listenersByType(byType.keySet());
-        var rule = rules.get(ForwardRule.NAME);
+        var rule = rules.get(Names.FORWARD_RULE);
         if (rule != null) {
-            for (var type : EventPatterns.types(this, patterns)) {
+            for (var type : OfferedEvents.types(lexicon, patterns)) {
                 var all = new ArrayList<>(listeners(type));
                 all.add(rule);
                 next.put(type, List.copyOf(all));
@@ -244,9 +236,9 @@ public final class Model {
 
     private List<RuleModel> listeners(String type) {
         var verb = verbs.get(type);
-        var hidden = verb == null ? type.equals(IncomingWebhook.SEEN) : WebhookWords.isBookkeeping(verb);
+        var hidden = verb == null ? type.equals(Names.WEBHOOK_SEEN) : WebhookRecords.isBookkeeping(verb);
         return rules.values().stream()
-                .filter(rule -> !rule.name().equals(ForwardRule.NAME))
+                .filter(rule -> !rule.name().equals(Names.FORWARD_RULE))
                 .filter(rule -> switch (rule.listens()) {
                     case Listens.To to -> to.type().equals(type);
                     case Listens.ToAny any -> any.noun() == null ? !hidden : type.startsWith(any.noun() + ".");
@@ -257,7 +249,7 @@ public final class Model {
 
     /** Returns the rules that a message of this type starts, before their {@code when} is applied. */
     public List<RuleModel> rulesFor(String type) {
-        var known = byType.get(typeAliases.getOrDefault(type, type));
+        var known = byType.get(lexicon.currentName(type));
         return known != null ? known : listeners(type);
     }
 
@@ -277,16 +269,16 @@ public final class Model {
     }
 
     public @Nullable NounModel noun(String name) {
-        return nouns.get(nounAliases.getOrDefault(name, name));
+        return lexicon.noun(name);
     }
 
     /** Returns the noun of a record class, or null if the class is not a noun. */
     public @Nullable NounModel noun(Class<?> record) {
-        return byRecord.get(record);
+        return lexicon.noun(record);
     }
 
     public @Nullable VerbModel verb(String name) {
-        return verbs.get(typeAliases.getOrDefault(name, name));
+        return lexicon.verb(name);
     }
 
     public @Nullable RuleModel rule(String name) {

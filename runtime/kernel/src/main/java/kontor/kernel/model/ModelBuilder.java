@@ -8,13 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import kontor.kernel.Names;
 import kontor.kernel.flow.FlowControls;
-import kontor.kernel.message.HttpWrite;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.EmbedRule;
 import kontor.kernel.run.WriteRule;
 import kontor.kernel.webhook.ForwardRule;
-import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
@@ -173,13 +172,13 @@ public final class ModelBuilder {
 
     private void httpWrites() {
         var shape = new Shape.Struct(Object.class, List.of(), true);
-        verbs.put(HttpWrite.TYPE, new VerbModel(HttpWrite.TYPE, VerbModel.Kind.COMMAND, shape, "id", null, false));
+        verbs.put(Names.WRITE, new VerbModel(Names.WRITE, VerbModel.Kind.COMMAND, shape, "id", null, false));
         rules.put(WriteRule.NAME, WriteRule.model());
     }
 
     private void forwarding() {
-        if (rules.containsKey(SubscriptionRules.PREFIX + "deliver")) {
-            rules.put(ForwardRule.NAME, ForwardRule.model());
+        if (rules.containsKey(Names.SUBSCRIPTION_RULES + "deliver")) {
+            rules.put(Names.FORWARD_RULE, ForwardRule.model());
         }
     }
 

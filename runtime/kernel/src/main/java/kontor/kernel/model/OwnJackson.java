@@ -1,7 +1,5 @@
 package kontor.kernel.model;
 
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +7,6 @@ import org.jspecify.annotations.Nullable;
  * signature names a type of Jackson. Internal.
  */
 public interface OwnJackson {
-    /** Writes a value that a business's serializer hands back to its Jackson, as the node would. */
-    Function<Object, String> NODE_WRITES = value -> Json.text(Json.of(value));
-
-    /** Reads a value that a business's deserializer asks its Jackson for, as the node would. */
-    BiFunction<String, Class<?>, @Nullable Object> NODE_READS = (json, type) -> Json.as(Json.parseOwn(json), type);
-
     /** Writes a value with a serializer; without one, the value must be a tree or write itself. */
     String write(@Nullable Class<?> serializer, @Nullable Object value);
 

@@ -155,7 +155,9 @@ final class RuleBodies {
 
     private static <T> T decoded(Message message, Class<T> type) {
         @Nullable
-        T value = message.source().equals(Message.DB) ? Json.row(message.data(), type) : Json.as(message.data(), type);
+        T value = message.source().equals(Message.DB)
+                ? UnreadableRows.read(message.data(), type)
+                : Json.as(message.data(), type);
         if (value == null) {
             throw new KontorException(
                     Code.BODY_MISFIT,

@@ -1,7 +1,7 @@
 package kontor.kernel.model;
 
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
-import kontor.kernel.webhook.IncomingWebhook;
 
 /**
  * The test of a rule that listens to one sender.
@@ -17,7 +17,7 @@ public record SenderFilter(String sender, RuleModel.When rest) implements RuleMo
 
     static boolean isFrom(String sender, Message message) {
         return sender.equals(
-                message.type().equals(IncomingWebhook.RECEIVED)
+                message.type().equals(Names.WEBHOOK_RECEIVED)
                         ? message.data().path("name").asText()
                         : message.source());
     }

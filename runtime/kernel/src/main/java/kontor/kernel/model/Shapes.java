@@ -1,5 +1,6 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.AnnotatedElement;
@@ -14,11 +15,13 @@ import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
@@ -111,7 +114,7 @@ public final class Shapes {
                 component.isAnnotationPresent(Unique.class),
                 least == null ? null : least.value(),
                 new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback),
-                Forms.of(component, above));
+                FormReader.of(component, above));
     }
 
     /** Returns the names in {@code @Was}, followed by the current one. */
@@ -184,7 +187,7 @@ public final class Shapes {
         return type instanceof Class<?> plain ? ofClass(plain, above) : new Shape.Any();
     }
 
-    static Shape ofClass(Class<?> type, Set<Class<?>> above) {
+    private static Shape ofClass(Class<?> type, Set<Class<?>> above) {
         if (type == String.class || type == Ref.class || type == Character.class || type == char.class) {
             return new Shape.Text();
         }
@@ -214,5 +217,137 @@ public final class Shapes {
                     aliases(type));
         }
         return type.isRecord() ? struct(type, above) : new Shape.Any();
+    }
+
+    /** Derives the {@link Form} of a component from its Java type. The fields of a bean have shapes again. */
+    private static final class FormReader {
+        /** The records and beans around the type. One that contains itself is not checked again. */
+        private final Set<Class<?>> above;
+
+        private FormReader(Set<Class<?>> above) {
+            this.above = above;
+        }
+
+        /** Returns null if the type's shape says it all, or if the component has its own way to be read. */
+        static @Nullable Form of(RecordComponent component, Set<Class<?>> above) {
+            var type = component.getGenericType();
+            try {
+                return type == String.class || JavaTypes.isAnnotated(component.getAccessor())
+                        ? null
+                        : new FormReader(above).of(Json.MAPPER.constructType(type));
+            } catch (LinkageError | TypeNotPresentException lacksAnOptionalLibrary) {
+                return null;
+            }
+        }
+
+        private @Nullable Form of(JavaType type) {
+            var raw = type.getRawClass();
+            if (raw == Object.class || raw == Ref.class || raw.isEnum() || ForeignCode.isTree(raw)) {
+                return null;
+            }
+            if (type.isCollectionLikeType() || type.isMapLikeType()) {
+                // A class that extends a collection without type arguments has no shape of a list or map.
+                return raw.getTypeParameters().length == 0 ? null : container(type);
+            }
+            if (raw.isArray()) {
+                return JavaTypes.isJdks(raw) ? ValueForm.of(raw) : null;
+            }
+            if (raw.isRecord()) {
+                return type.getBindings().isEmpty() ? null : fields(type);
+            }
+            return JavaTypes.isJdks(raw) ? ValueForm.of(raw) : bean(type);
+        }
+
+        private @Nullable Form container(JavaType type) {
+            var content = type.getContentType();
+            if (type.isMapLikeType()) {
+                var key = key(type.getKeyType().getRawClass());
+                var member = of(content);
+                return key == null && member == null ? null : new Forms.Members(key, member);
+            }
+            var unordered = type.isTypeOrSubTypeOf(SortedSet.class)
+                    && content.isRecordType()
+                    && !content.isTypeOrSubTypeOf(Comparable.class);
+            var element = unordered ? unreadable(content, "is in a sorted set, but not Comparable") : of(content);
+            return element == null ? null : new Forms.Elements(element);
+        }
+
+        private static @Nullable Form key(Class<?> type) {
+            if (type == String.class || type == Object.class || type == CharSequence.class) {
+                return null;
+            }
+            if (JavaTypes.isNoKey(type)) {
+                return new Forms.Unreadable(type.getSimpleName() + " cannot be made from the text of a key");
+            }
+            return type.isEnum() || JavaTypes.isJdks(type) ? new KeyForm(type) : null;
+        }
+
+        private @Nullable Form bean(JavaType type) {
+            var raw = type.getRawClass();
+            // Only the class's own code could tell whether a value fits.
+            if (JavaTypes.hasJacksonsAnnotations(raw) || JavaTypes.isMadeOfOneValue(raw)) {
+                return null;
+            }
+            if (type.isAbstract()) {
+                return unreadable(type, "is an interface or abstract");
+            }
+            return Stream.of(raw.getDeclaredConstructors())
+                            .anyMatch(constructor -> constructor.getParameterCount() == 0)
+                    ? fields(type)
+                    : unreadable(type, "has no constructor without parameters");
+        }
+
+        private static Form unreadable(JavaType type, String reason) {
+            return new Forms.Unreadable(type.getRawClass().getSimpleName() + " " + reason);
+        }
+
+        private @Nullable Form fields(JavaType type) {
+            var raw = type.getRawClass();
+            if (above.contains(raw)) {
+                return null;
+            }
+            var inner = new HashSet<>(above);
+            inner.add(raw);
+            try {
+                return new Forms.Fields(new Shape.Struct(raw, new FormReader(inner).properties(type), true));
+            } catch (KontorException | IllegalArgumentException containsItselfOrIsNoBean) {
+                return null;
+            }
+        }
+
+        private List<FieldShape> properties(JavaType type) {
+            var fields = new ArrayList<FieldShape>();
+            if (type.isRecordType()) {
+                // The record's own shape has checked the components without type variables.
+                for (var component : type.getRawClass().getRecordComponents()) {
+                    if (!(component.getGenericType() instanceof Class)) {
+                        var filled = Json.MAPPER
+                                .getTypeFactory()
+                                .resolveMemberType(component.getGenericType(), type.getBindings());
+                        fields.add(field(component.getName(), filled));
+                    }
+                }
+            } else {
+                Json.MAPPER.getDeserializationConfig().introspect(type).findProperties().stream()
+                        .filter(property -> property.couldDeserialize())
+                        .forEach(property -> fields.add(field(property.getName(), property.getPrimaryType())));
+                // Reflection guarantees no order, and every node must have the same schema.
+                fields.sort(Comparator.comparing(FieldShape::name));
+            }
+            return List.copyOf(fields);
+        }
+
+        private FieldShape field(String name, JavaType type) {
+            return FieldShape.plain(name, shape(type), false).with(of(type));
+        }
+
+        private Shape shape(JavaType type) {
+            if (type.isCollectionLikeType()) {
+                return new Shape.ListOf(shape(type.getContentType()));
+            }
+            return type.isMapLikeType()
+                    ? new Shape.MapOf(shape(type.getContentType()))
+                    : ofClass(type.getRawClass(), new HashSet<>(above));
+        }
     }
 }

@@ -16,7 +16,7 @@ final class UnreadableKeys extends SimpleKeyDeserializers {
     @Override
     public @Nullable KeyDeserializer findKeyDeserializer(
             JavaType type, DeserializationConfig config, BeanDescription description) {
-        if (!Forms.isNoKey(type.getRawClass())) {
+        if (!JavaTypes.isNoKey(type.getRawClass())) {
             return null;
         }
         return new KeyDeserializer() {

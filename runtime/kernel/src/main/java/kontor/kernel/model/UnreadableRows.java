@@ -16,10 +16,10 @@ import java.util.HashMap;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.kernel.personal.Erasure;
 import kontor.sdk.KontorException;
 import kontor.sdk.Personal;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the rows that {@link Json#as} cannot read. A forgotten person's values are null, which a record's constructor may
@@ -32,8 +32,17 @@ public final class UnreadableRows {
 
     private UnreadableRows() {}
 
+    /** Converts a stored entity to its record, also if its person was forgotten. Refused (KON-1422) if it does not fit. */
+    public static <T> @Nullable T read(JsonNode node, Class<T> type) {
+        try (var _ = ReleaseContext.enter(type)) {
+            return Json.MAPPER.treeToValue(node, type);
+        } catch (JsonProcessingException e) {
+            return despite(e, node, type);
+        }
+    }
+
     /** Returns a row of a forgotten person. Refuses (KON-1422) any other, and names it. */
-    static <T> T despite(JsonProcessingException misfit, JsonNode row, Class<T> type) {
+    private static <T> T despite(JsonProcessingException misfit, JsonNode row, Class<T> type) {
         var what = "the stored " + type.getSimpleName() + " '" + row.path("id").asText() + "' cannot be read";
         var problem = misfit;
         if (type.isRecord() && lacksPerson(Shapes.struct(type), row)) {
@@ -82,7 +91,7 @@ public final class UnreadableRows {
                 var given = value.path(component.getName());
                 var field = Objects.requireNonNull(record.field(component.getName()));
                 var isBlank = !value.hasNonNull(component.getName())
-                        || Erasure.isBlank(given)
+                        || Erased.isBlank(given)
                         || given.equals(field.evolution().backfill());
                 isBlankByOwner.merge(personal.of(), isBlank, Boolean::logicalAnd);
             }
@@ -91,7 +100,7 @@ public final class UnreadableRows {
     }
 
     /** Clears the caches of class metadata. */
-    static void forgetClasses() {
+    public static void forgetClasses() {
         Lenient.MAPPER.clearCaches();
     }
 

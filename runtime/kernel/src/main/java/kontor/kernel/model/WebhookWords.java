@@ -2,16 +2,10 @@ package kontor.kernel.model;
 
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import kontor.kernel.webhook.ForwardRule;
-import kontor.kernel.webhook.IncomingWebhook;
-import kontor.kernel.webhook.SubscriptionRules;
+import kontor.kernel.Names;
 import kontor.sdk.builtin.VocabularyIndex;
 import kontor.sdk.builtin.Webhook;
-import kontor.sdk.builtin.WebhookDelivery;
-import kontor.sdk.builtin.WebhookQueue;
-import kontor.sdk.builtin.WebhookSubscription;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -21,11 +15,6 @@ import kontor.sdk.words.Verb;
  * the node disables webhooks in that direction.
  */
 public final class WebhookWords {
-    private static final List<Class<?>> NOUNS =
-            List.of(WebhookSubscription.class, WebhookQueue.class, WebhookDelivery.class);
-    private static final List<Class<?>> VERBS =
-            List.of(WebhookSubscription.Request.class, WebhookSubscription.Replay.class, WebhookQueue.Deliver.class);
-
     private final boolean receives;
     private final boolean sends;
 
@@ -39,17 +28,13 @@ public final class WebhookWords {
             }
         }
         verbs.forEach(verb -> nouns.add(verb.substring(0, verb.indexOf('.'))));
-        this.receives = !verbs.contains(IncomingWebhook.RECEIVED);
-        this.sends = NOUNS.stream().map(Class::getSimpleName).noneMatch(nouns::contains);
+        this.receives = !verbs.contains(Names.WEBHOOK_RECEIVED);
+        this.sends = WebhookRecords.NOUNS.stream().map(Class::getSimpleName).noneMatch(nouns::contains);
     }
 
     /** Whether only the node sends messages with this payload, and writes entities of this record. */
     public static boolean isInternal(Class<?> record) {
-        return record == Webhook.Received.class || isOutgoing(record);
-    }
-
-    private static boolean isOutgoing(Class<?> record) {
-        return NOUNS.contains(record) || VERBS.contains(record);
+        return WebhookRecords.isInternal(record);
     }
 
     /**
@@ -57,38 +42,31 @@ public final class WebhookWords {
      * consecutive sends.
      */
     public static boolean isChained(Class<?> payload) {
-        return payload == WebhookQueue.Deliver.class || payload == WebhookSubscription.Replay.class;
+        return WebhookRecords.isChained(payload);
     }
 
     /** Whether a model has the built-in {@code Webhook.received}. */
     public static boolean receives(Model model) {
-        var verb = model.verb(IncomingWebhook.RECEIVED);
+        var verb = model.verb(Names.WEBHOOK_RECEIVED);
         return verb != null && verb.shape().type() == Webhook.Received.class;
     }
 
     /** Whether a model has subscriptions. */
     public static boolean sends(Model model) {
-        return model.rule(ForwardRule.NAME) != null;
-    }
-
-    /**
-     * Whether {@code $.everything} excludes a verb. A rule that reacted to each delivery with an event would loop
-     * forever.
-     */
-    static boolean isBookkeeping(VerbModel verb) {
-        var record = verb.shape().type();
-        return isChained(record) || record == WebhookQueue.class || record == WebhookDelivery.class;
+        return model.rule(Names.FORWARD_RULE) != null;
     }
 
     boolean keeps(Noun<?> noun) {
-        return sends || !isOutgoing(noun.type());
+        return sends || !WebhookRecords.isOutgoing(noun.type());
     }
 
     boolean keeps(Verb<?> verb) {
-        return verb.payload() == Webhook.Received.class ? receives : sends || !isOutgoing(verb.payload());
+        return verb.payload() == Webhook.Received.class
+                ? receives
+                : sends || !WebhookRecords.isOutgoing(verb.payload());
     }
 
     boolean keeps(String rule) {
-        return sends || !rule.startsWith(SubscriptionRules.PREFIX);
+        return sends || !rule.startsWith(Names.SUBSCRIPTION_RULES);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collection;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -13,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** The placeholders for forgotten data, and the errors of runs and writes that encounter it. */
 public final class Erasure {
     /** The hash of a message or step that has lost some of its data. */
-    public static final String HASH = "forgotten";
+    public static final String HASH = Erased.HASH;
 
     /** The placeholder for a string that cannot be null, such as an error's detail or the body of a delivery. */
-    public static final String TEXT = "[forgotten]";
+    public static final String TEXT = Erased.TEXT;
 
     /** The kind of the step that forgets a person. */
     public static final String STEP = "forget";
@@ -31,9 +32,7 @@ public final class Erasure {
 
     /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0 or false. */
     public static boolean isBlank(JsonNode value) {
-        return TEXT.equals(value.textValue())
-                || (value.isBoolean() && !value.booleanValue())
-                || (value.isNumber() && value.decimalValue().signum() == 0);
+        return Erased.isBlank(value);
     }
 
     /**

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.sdk.words.Change;
@@ -155,11 +156,11 @@ public final class Layout {
         });
     }
 
-    /** The persons of whom a record has values that are not {@linkplain Erasure#isBlank blank}. */
+    /** The persons of whom a record has values that are not {@linkplain Erased#isBlank blank}. */
     public Set<String> persons(JsonNode record) {
         var persons = new TreeSet<String>();
         forEach(record, null, (person, value) -> {
-            if (!Erasure.isBlank(value)) {
+            if (!Erased.isBlank(value)) {
                 persons.add(person);
             }
         });

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.kernel.model.Model;
+import kontor.kernel.model.Lexicon;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
@@ -49,10 +49,10 @@ final class LayoutReader {
         }
     };
 
-    private final Model model;
+    private final Lexicon words;
 
-    LayoutReader(Model model) {
-        this.model = model;
+    LayoutReader(Lexicon words) {
+        this.words = words;
     }
 
     /** Whether a shape has a {@link Personal} component at any depth. */
@@ -68,7 +68,7 @@ final class LayoutReader {
     /** Returns the layout of a noun, an answer or a nested record, or null if nothing in it is personal. */
     @Nullable
     Layout of(Shape.Struct struct) {
-        var noun = model.noun(struct.type());
+        var noun = words.noun(struct.type());
         var copies = COPIES.getOrDefault(struct.type(), Set.of());
         var members = new ArrayList<Member>();
         for (var field : struct.fields()) {
@@ -85,10 +85,10 @@ final class LayoutReader {
     @Nullable
     Layout of(VerbModel verb) {
         var struct = verb.shape();
-        if (model.noun(struct.type()) != null) {
+        if (words.noun(struct.type()) != null) {
             return of(struct);
         }
-        var noun = model.noun(verb.name().split("\\.", 2)[0]);
+        var noun = words.noun(verb.name().split("\\.", 2)[0]);
         var ofNoun = noun == null ? null : of(noun.shape());
         var subject = verb.subject() == null ? null : struct.field(verb.subject());
         var members = new ArrayList<Member>();
@@ -210,11 +210,11 @@ final class LayoutReader {
                 && component.getType() == Ref.class
                 && component.getGenericType() instanceof ParameterizedType ref
                 && ref.getActualTypeArguments()[0] instanceof Class<?> target) {
-            return model.noun(target);
+            return words.noun(target);
         }
         var name = field.name();
         return field.shape() instanceof Shape.Text
-                ? model.noun(Character.toUpperCase(name.charAt(0)) + name.substring(1))
+                ? words.noun(Character.toUpperCase(name.charAt(0)) + name.substring(1))
                 : null;
     }
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.kernel.Names;
 import kontor.kernel.entity.EntityCommand;
-import kontor.kernel.entity.Triggers;
-import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Lexicon;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Layout.Replacement;
@@ -23,7 +23,7 @@ public final class PersonalData {
     /** Verbs with text that a rule has composed. */
     private static final Set<String> PROSE = Set.of("Email.send", "Slack.post");
 
-    private final Model model;
+    private final Lexicon words;
     private final Map<String, Layout> nouns = new HashMap<>();
     private final Map<String, Layout> payloads = new HashMap<>();
     private final Map<String, Layout> answers = new HashMap<>();
@@ -35,10 +35,15 @@ public final class PersonalData {
 
     /** Reads the annotations of a model. Refused with KON-1720 or KON-1721. */
     public PersonalData(Model model) {
-        this.model = model;
+        this(model.lexicon());
+    }
+
+    /** Reads them while the model is being built. Internal. */
+    public PersonalData(Lexicon words) {
+        this.words = words;
         this.isEmpty = Stream.concat(
-                        model.nouns().stream().map(NounModel::shape),
-                        model.verbs().stream()
+                        words.nouns().stream().map(NounModel::shape),
+                        words.verbs().stream()
                                 .filter(verb -> verb.external())
                                 .flatMap(verb ->
                                         Stream.concat(Stream.of(verb.shape()), Stream.ofNullable(verb.reply()))))
@@ -46,9 +51,9 @@ public final class PersonalData {
         if (isEmpty) {
             return;
         }
-        var reader = new LayoutReader(model);
-        model.nouns().forEach(noun -> add(nouns, noun.name(), reader.of(noun.shape())));
-        for (var verb : model.verbs()) {
+        var reader = new LayoutReader(words);
+        words.nouns().forEach(noun -> add(nouns, noun.name(), reader.of(noun.shape())));
+        for (var verb : words.verbs()) {
             add(payloads, verb.name(), reader.of(verb));
             add(answers, verb.name(), verb.reply() == null ? null : reader.of(verb.reply()));
         }
@@ -84,19 +89,19 @@ public final class PersonalData {
 
     /** Returns the layout of a noun's entities, or null if they have nothing personal. */
     public @Nullable Layout ofNoun(String name) {
-        var noun = isEmpty ? null : model.noun(name);
+        var noun = isEmpty ? null : words.noun(name);
         return noun == null ? null : nouns.get(noun.name());
     }
 
     @Nullable
     Layout ofPayload(String type) {
-        var verb = model.verb(type);
+        var verb = words.verb(type);
         return verb == null ? null : payloads.get(verb.name());
     }
 
     @Nullable
     Layout ofAnswer(String type) {
-        var verb = model.verb(type);
+        var verb = words.verb(type);
         return verb == null ? null : answers.get(verb.name());
     }
 
@@ -107,7 +112,7 @@ public final class PersonalData {
 
     /** Returns the names of the nouns whose entities are persons. */
     public List<String> persons() {
-        return model.nouns().stream()
+        return words.nouns().stream()
                 .filter(this::isPerson)
                 .map(NounModel::name)
                 .toList();
@@ -138,7 +143,7 @@ public final class PersonalData {
 
     /** Returns the payload's member that holds the subject, or null if there is none. */
     public @Nullable String subjectOf(String type) {
-        var verb = model.verb(type);
+        var verb = words.verb(type);
         return verb == null ? null : verb.subject();
     }
 
@@ -179,7 +184,7 @@ public final class PersonalData {
     /** Returns a message's data with its declared personal values replaced. */
     public JsonNode map(Message message, Replacement replacement) {
         var data = message.data();
-        if (message.type().equals(HttpWrite.TYPE)) {
+        if (message.type().equals(Names.WRITE)) {
             return write(data, replacement);
         }
         var layout = ofPayload(message.type());
@@ -187,11 +192,11 @@ public final class PersonalData {
             return data;
         }
         var result = layout.map(data, copiedInto(message).isEmpty() ? Persons.anonymous(message) : null, replacement);
-        if (data.has(Triggers.BEFORE)) {
+        if (data.has(Names.BEFORE)) {
             var field = message.type().split("\\.", -1)[1];
-            var before = Json.object().<ObjectNode>setAll((ObjectNode) data).set(field, data.get(Triggers.BEFORE));
+            var before = Json.object().<ObjectNode>setAll((ObjectNode) data).set(field, data.get(Names.BEFORE));
             ((ObjectNode) result)
-                    .set(Triggers.BEFORE, layout.map(before, replacement).get(field));
+                    .set(Names.BEFORE, layout.map(before, replacement).get(field));
         }
         return result;
     }
@@ -206,7 +211,7 @@ public final class PersonalData {
             result.set("entity", layout.map(data.get("entity"), replacement));
         }
         if (data.has("changes")) {
-            var changes = HttpWrite.changes(data.get("changes"));
+            var changes = EntityCommand.FieldChange.in(data.get("changes"));
             var fields = layout.map(layout.fields(data.get("id").asText(), changes), replacement);
             for (int i = 0; i < changes.size(); i++) {
                 var value = fields.get(changes.get(i).field());

@@ -16,6 +16,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -195,7 +196,7 @@ public final class RunPersons {
     }
 
     private void declared(String person, JsonNode value) {
-        hasDeclared |= !Erasure.isBlank(value);
+        hasDeclared |= !Erased.isBlank(value);
         see(Set.of(person), value);
     }
 
@@ -214,7 +215,7 @@ public final class RunPersons {
 
     /** Observes a value that belongs to these persons jointly. */
     public void see(Collection<String> persons, JsonNode value) {
-        if (persons.isEmpty() || value.isNull() || Erasure.isBlank(value)) {
+        if (persons.isEmpty() || value.isNull() || Erased.isBlank(value)) {
             return;
         }
         var group = Set.copyOf(persons);

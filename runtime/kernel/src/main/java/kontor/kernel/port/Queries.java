@@ -99,29 +99,29 @@ public interface Queries {
     default CompletionStage<Page<RunRecord>> runsOf(
             String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
         final class Scan {
-    private static final int MAX_READS = 200;
+            private static final int MAX_READS = 200;
 
-    private final List<RunRecord> found = new ArrayList<>();
-    private long bytes;
-    private int reads;
+            private final List<RunRecord> found = new ArrayList<>();
+            private long bytes;
+            private int reads;
 
-    CompletionStage<Page<RunRecord>> from(@Nullable String place) {
-        // Reads no more than the page has room for, so that the store's cursor can be the page's.
-        return runs(state, rule, limit - found.size(), place).thenCompose(page -> {
-            for (var run : page.items()) {
-                if (run.release().id().equals(release)) {
-                    found.add(run);
-                    bytes += Sizes.of(run.result());
-                }
+            CompletionStage<Page<RunRecord>> from(@Nullable String place) {
+                // Reads no more than the page has room for, so that the store's cursor can be the page's.
+                return runs(state, rule, limit - found.size(), place).thenCompose(page -> {
+                    for (var run : page.items()) {
+                        if (run.release().id().equals(release)) {
+                            found.add(run);
+                            bytes += Sizes.of(run.result());
+                        }
+                    }
+                    reads++;
+                    return page.cursor() == null || found.size() == limit || bytes > Limits.VALUE || reads == MAX_READS
+                            ? CompletableFuture.completedStage(new Page<>(found, page.cursor()))
+                            : from(page.cursor());
+                });
             }
-            reads++;
-            return page.cursor() == null || found.size() == limit || bytes > Limits.VALUE || reads == MAX_READS
-                    ? CompletableFuture.completedStage(new Page<>(found, page.cursor()))
-                    : from(page.cursor());
-        });
-    }
-}
-return new Scan().from(cursor);
+        }
+        return new Scan().from(cursor);
     }
 
     /**

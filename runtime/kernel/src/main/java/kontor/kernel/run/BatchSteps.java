@@ -35,15 +35,7 @@ public final class BatchSteps {
                 .put("shard", member.shard())));
         var request = Json.object();
         return new StepRecord(
-                0,
-                StepKind.BATCH.word(),
-                "",
-                StepKind.BATCH.hash( "", request),
-                request,
-                new Done(messages),
-                at,
-                at,
-                1);
+                0, StepKind.BATCH.word(), "", StepKind.BATCH.hash("", request), request, new Done(messages), at, at, 1);
     }
 
     static ObjectNode identity(String source, String id) {

@@ -97,12 +97,12 @@ public final class DryRun {
         }
 
         @Override
-public boolean hasStore() {
-return false;
-}
+        public boolean hasStore() {
+            return false;
+        }
 
-@Override
-public Store store() {
+        @Override
+        public Store store() {
             throw effect();
         }
 

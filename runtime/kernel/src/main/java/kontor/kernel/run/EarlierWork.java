@@ -179,7 +179,8 @@ final class EarlierWork {
         earlier.step = step;
         earlier.lineup = lineup;
         // The stored hash is erased with the answer, too.
-        earlier.hash = StepKind.of(step).hash( step.target(), Doubts.without(step).request());
+        earlier.hash =
+                StepKind.of(step).hash(step.target(), Doubts.without(step).request());
     }
 
     private static String action(String kind, String target) {

@@ -386,7 +386,8 @@ public final class KernelRun implements Run {
     @Override
     public <T extends @Nullable Object> T sql(SqlStep step, Class<T> type, SqlBody<T> body) {
         var databases = host.provisions().databases();
-return own.take(SqlSteps.of(step, type, databases), SqlSteps.work(step, type, body, databases, steps.personal()), type);
+        return own.take(
+                SqlSteps.of(step, type, databases), SqlSteps.work(step, type, body, databases, steps.personal()), type);
     }
 
     @Override

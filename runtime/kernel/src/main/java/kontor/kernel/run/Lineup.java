@@ -47,7 +47,7 @@ record Lineup(boolean again, boolean cutOff, boolean repeats, List<String> after
                 step.index(),
                 step.kind(),
                 step.target(),
-                StepKind.BATCH.hash( step.target(), request),
+                StepKind.BATCH.hash(step.target(), request),
                 request,
                 step.outcome(),
                 step.startedAt(),

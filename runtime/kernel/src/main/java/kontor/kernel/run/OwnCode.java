@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnCode extends InsideStep {
     private final OwnStep step;
-private final Work work;
+    private final Work work;
     private final String run;
     private final Model code;
     private final String key;
     private final @Nullable Duration timeout;
     private final Settings settings;
-private final Secrets secrets;
+    private final Secrets secrets;
     private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
     private final Resources.Lease resources;
     private final Instant began;
@@ -41,17 +41,22 @@ private final Secrets secrets;
     private volatile boolean interrupted;
 
     OwnCode(
-            OwnStep step, Work work, String run,
+            OwnStep step,
+            Work work,
+            String run,
             Model code,
             String key,
             @Nullable Duration timeout,
-            Settings settings, Secrets secrets, Resources resources, Instant began) {
+            Settings settings,
+            Secrets secrets,
+            Resources resources,
+            Instant began) {
         this.began = began;
         this.settings = settings;
-this.secrets = secrets;
+        this.secrets = secrets;
         this.resources = resources.lease(code);
         this.step = step;
-this.work = work;
+        this.work = work;
         this.run = run;
         this.code = code;
         this.key = key;

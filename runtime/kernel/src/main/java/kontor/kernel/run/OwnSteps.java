@@ -44,13 +44,14 @@ final class OwnSteps {
 
     /** Takes a step. Returns its result as a replay reads it, also the first time. */
     @SuppressWarnings("NullAway") // A body may return null.
-    <T> T take(OwnStep step, OwnCode.Work work,  Class<T> type) {
+    <T> T take(OwnStep step, OwnCode.Work work, Class<T> type) {
         requireName(step);
         requireTimeout(step);
         // The hash covers kind and name. The record's request holds notes, which a replay does not compare.
         var before = journal.begin(step.kind(), step.name(), Json.object());
         var replaced = steps.replaced(step.name());
-        var outcome = before != null && before.outcome() != null ? before.outcome() : attempt(step, work,  before, replaced);
+        var outcome =
+                before != null && before.outcome() != null ? before.outcome() : attempt(step, work, before, replaced);
         return switch (outcome) {
             case Done(var value) -> read(value, step, type);
             case Refused(var code, var reason) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);
@@ -121,7 +122,8 @@ final class OwnSteps {
         }
     }
 
-    private Outcome attempt(OwnStep step, OwnCode.Work work,  @Nullable StepRecord before, @Nullable StepRecord replaced) {
+    private Outcome attempt(
+            OwnStep step, OwnCode.Work work, @Nullable StepRecord before, @Nullable StepRecord replaced) {
         var tried = new Tried(
                 key(step, before == null ? replaced : before),
                 before == null ? 0 : before.request().path(FAILURES).asInt(),
@@ -130,7 +132,17 @@ final class OwnSteps {
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
         var given = host.provisions();
-var code = new OwnCode(step, work,  steps.runId(), steps.code(), tried.key(), timeout(step), given.settings(), given.secrets(), given.resources(), tried.began());
+        var code = new OwnCode(
+                step,
+                work,
+                steps.runId(),
+                steps.code(),
+                tried.key(),
+                timeout(step),
+                given.settings(),
+                given.secrets(),
+                given.resources(),
+                tried.began());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (host.execute(code)) {

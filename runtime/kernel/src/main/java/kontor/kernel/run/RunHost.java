@@ -178,8 +178,7 @@ public interface RunHost {
         record Each(int step, String noun, JsonNode where) implements Suspension {}
 
         /** The run waits for the branches of an {@code all} or {@code first}, at most until a time. */
-        record Branch(
-                int step, BranchPlan plan, @Nullable Instant until) implements Suspension {}
+        record Branch(int step, BranchPlan plan, @Nullable Instant until) implements Suspension {}
     }
 
     /** How an attempt ends. */

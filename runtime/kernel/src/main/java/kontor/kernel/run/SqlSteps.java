@@ -19,10 +19,11 @@ final class SqlSteps {
                 name == null || name.isBlank() ? "" : step.source() + "." + name,
                 new StepPolicy(timeout, policy.retry()),
                 type);
-}
+    }
 
-static <T extends @Nullable Object> OwnCode.Work work(SqlStep step, Class<T> type, SqlBody<T> body, Databases databases, PersonalSteps personal) {
-return attempt -> databases.execute(new SqlCall(
-                        step, type, attempt, connection -> attempt.stored(body.run(connection)), personal::behind));
+    static <T extends @Nullable Object> OwnCode.Work work(
+            SqlStep step, Class<T> type, SqlBody<T> body, Databases databases, PersonalSteps personal) {
+        return attempt -> databases.execute(
+                new SqlCall(step, type, attempt, connection -> attempt.stored(body.run(connection)), personal::behind));
     }
 }

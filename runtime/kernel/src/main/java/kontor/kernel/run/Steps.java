@@ -330,7 +330,7 @@ final class Steps {
     // The parent's steps have been replayed up to here; the rest of this run is its own row.
     private void row(NounModel noun, Filter filter, RowBody body) {
         var id = journal.enterRow();
-        var row = readRow( noun, filter, id);
+        var row = readRow(noun, filter, id);
         end(false, () -> {
             if (!row.isNull()) {
                 body.run(entity(noun, row));
@@ -344,8 +344,7 @@ final class Steps {
         return Values.done(read(StepKind.ROW, noun.name() + "/" + id, Json.of(null), _ -> {
             var state = current(noun, id);
             var matches = state.exists()
-                    && Matching.test(
-                            FilterTranslation.of(noun, newest(noun), filter), newest(noun), id, state);
+                    && Matching.test(FilterTranslation.of(noun, newest(noun), filter), newest(noun), id, state);
             return new Done(matches ? Json.of(state.state()) : NullNode.getInstance());
         }));
     }

@@ -12,6 +12,7 @@ import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
+import kontor.kernel.model.UnreadableRows;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -31,7 +32,7 @@ final class Values {
 
     /** Converts a stored entity to its record. */
     static <T> T row(JsonNode json, Class<T> type) {
-        var row = Json.row(json, type);
+        var row = UnreadableRows.read(json, type);
         return row == null ? of(json, type) : row;
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.Names;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
@@ -47,7 +48,7 @@ public record EachPage(
         RunHost.@Nullable Choice code,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch) {
     /** The type of the message that carries a page. */
-    public static final String TYPE = "kontor.each";
+    public static final String TYPE = Names.PAGE;
 
     /** Creates a page of an {@code each}. */
     public EachPage(

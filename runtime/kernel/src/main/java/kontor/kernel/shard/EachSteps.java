@@ -239,7 +239,8 @@ final class EachSteps {
         if (each == null || !each.state.inFlight().contains(done.page())) {
             return;
         }
-        each.state = each.state.afterPage(done.page(), done.completed(), done.failed(), done.failures(), WriteSizes.envelope(done));
+        each.state = each.state.afterPage(
+                done.page(), done.completed(), done.failed(), done.failures(), WriteSizes.envelope(done));
         if (done.branch() != null && !goesOnAfter(each, done.page(), done.branch(), now, out)) {
             return;
         }

@@ -35,14 +35,15 @@ public final class ShardQueries {
 
     /** Reads the next ids of an {@code each}; fails with KON-1111 if no vocabulary has its noun. */
     public CompletionStage<ShardCommand> page(Effect.ReadPage page) {
-        if (page.state().branches() != null) {
+        var state = page.state();
+        if (state.branches() != null) {
             return withParent(page, CompletableFuture.completedStage(List.of()));
         }
-        var noun = model.noun(page.state().noun());
+        var noun = model.noun(state.noun());
         if (noun == null) {
             throw new KontorException(
                     Code.NOUN_NOT_LOADED,
-                    "run " + page.run() + " visits " + page.state().noun()
+                    "run " + page.run() + " visits " + state.noun()
                             + ", which no loaded vocabulary has; load it and start again");
         }
         return withParent(page, ids(page, noun));

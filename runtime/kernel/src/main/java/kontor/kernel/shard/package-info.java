@@ -1,6 +1,17 @@
 /**
- * A shard as a state machine: it accepts messages, and drives runs, the outbox, timers and schedules. Begin with
- * {@link kontor.kernel.shard.ShardMachine}; {@link kontor.kernel.shard.RunLifecycle} has a run's life as a table.
+ * A shard as a state machine: it accepts messages, and drives runs, the outbox, timers and schedules. Read upwards:
+ *
+ * <ol>
+ *   <li>input and output: {@link kontor.kernel.shard.ShardCommand}, {@link kontor.kernel.shard.ShardEvent},
+ *       {@link kontor.kernel.shard.Effect}; a run's life as a table, {@link kontor.kernel.shard.RunLifecycle};
+ *   <li>the ways to other shards and to stored runs: {@code Outbox}, {@code PendingReads};
+ *   <li>flow control: {@code PassTable}, {@code Debounces}, {@code Passes}, {@code Batches};
+ *   <li>how runs begin: {@code EachSteps}, {@code Runs}, {@code Inbox}, {@code Ticks};
+ *   <li>how they end and continue: {@code RunCompletion}, {@code Attempts}, {@code SuspendedRuns}, {@code Operations},
+ *       {@code BatchMembers};
+ *   <li>{@link kontor.kernel.shard.ShardMachine}, which builds these parts and gives each command to one, and
+ *       {@link kontor.kernel.shard.ShardDriver}, which writes its decisions.
+ * </ol>
  */
 @NullMarked
 package kontor.kernel.shard;

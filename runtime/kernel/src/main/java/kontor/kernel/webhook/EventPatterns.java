@@ -3,76 +3,20 @@ package kontor.kernel.webhook;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.VerbModel;
-import kontor.kernel.model.WebhookWords;
-import kontor.sdk.builtin.Webhook;
+import kontor.kernel.model.OfferedEvents;
 
 /** The events that a subscription names: {@code Order.created}, {@code Order.*} or {@code *}. */
 public final class EventPatterns {
-    private static final Pattern OF_ENTITIES = Pattern.compile("[^.]+\\.(created|updated|deleted)");
-
     private EventPatterns() {}
 
     /** Returns the types that match any of the patterns, in the model's names. */
     public static Set<String> types(Model model, Collection<String> patterns) {
-        var types = new TreeSet<String>();
-        for (var pattern : patterns) {
-            if (pattern.equals("*")) {
-                // Built-in events contain mails and hashes of keys, so they must be named explicitly.
-                common(model).stream().filter(verb -> !isBuiltIn(verb)).forEach(verb -> types.add(verb.name()));
-            } else if (pattern.endsWith(".*")) {
-                var prefix = prefix(model, pattern.substring(0, pattern.length() - 2));
-                common(model).stream()
-                        .filter(verb -> verb.name().startsWith(prefix))
-                        .forEach(verb -> types.add(verb.name()));
-            } else {
-                var verb = model.verb(pattern);
-                if (verb != null && isOffered(verb)) {
-                    types.add(verb.name());
-                }
-            }
-        }
-        return types;
+        return OfferedEvents.types(model.lexicon(), patterns);
     }
 
     /** Every type that a pattern can name. */
     public static List<String> offered(Model model) {
-        return model.verbs().stream()
-                .filter(EventPatterns::isOffered)
-                .map(VerbModel::name)
-                .toList();
-    }
-
-    private static String prefix(Model model, String name) {
-        // The lineage also knows a noun that has only verbs.
-        return model.lineage().part(name).names().stream()
-                .map(noun -> noun + ".")
-                .filter(prefix -> model.types().stream().anyMatch(type -> type.startsWith(prefix)))
-                .findFirst()
-                .orElse(name + ".");
-    }
-
-    // Excludes triggers, which exist only while a rule listens to them.
-    private static List<VerbModel> common(Model model) {
-        return model.verbs().stream()
-                .filter(verb -> isOffered(verb)
-                        && (verb.external() || OF_ENTITIES.matcher(verb.name()).matches()))
-                .toList();
-    }
-
-    private static boolean isOffered(VerbModel verb) {
-        var payload = verb.shape().type();
-        var onlyForWaits = !verb.external() && verb.name().endsWith(".written");
-        return verb.kind() == VerbModel.Kind.EVENT
-                && payload.isRecord()
-                && !onlyForWaits
-                && !WebhookWords.isInternal(payload);
-    }
-
-    private static boolean isBuiltIn(VerbModel verb) {
-        return verb.shape().type().getPackageName().equals(Webhook.class.getPackageName());
+        return OfferedEvents.offered(model.lexicon());
     }
 }

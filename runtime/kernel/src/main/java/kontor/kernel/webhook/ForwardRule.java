@@ -1,6 +1,7 @@
 package kontor.kernel.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
@@ -17,7 +18,7 @@ import kontor.sdk.spi.Run;
  */
 public final class ForwardRule {
     /** The rule's name. */
-    public static final String NAME = SubscriptionRules.PREFIX + "forward";
+    public static final String NAME = Names.FORWARD_RULE;
 
     private ForwardRule() {}
 

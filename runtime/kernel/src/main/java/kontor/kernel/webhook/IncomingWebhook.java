@@ -3,21 +3,22 @@ package kontor.kernel.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Set;
+import kontor.kernel.Names;
 import org.jspecify.annotations.Nullable;
 
 /** A configured webhook of a provider. */
 public interface IncomingWebhook {
     /** The type of the message that a verified request becomes. */
-    String RECEIVED = "Webhook.received";
+    String RECEIVED = Names.WEBHOOK_RECEIVED;
 
     /** The type of the message that records the id under which a signed content first arrived. */
-    String SEEN = "kontor.webhookSeen";
+    String SEEN = Names.WEBHOOK_SEEN;
 
     /**
      * The prefix of the sources of these messages. It is reserved, because other senders could otherwise take a
      * provider's ids.
      */
-    String SOURCE = "urn:kontor:webhook:";
+    String SOURCE = Names.WEBHOOK_SOURCE;
 
     /** The headers of a request. */
     @FunctionalInterface

@@ -8,6 +8,7 @@ import static kontor.sdk.Do.send;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Objects;
+import kontor.kernel.Names;
 import kontor.kernel.webhook.Outgoing.NewSecret;
 import kontor.kernel.webhook.Outgoing.Page;
 import kontor.kernel.webhook.Outgoing.Scan;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The bodies of the built-in rules of subscriptions. */
 public final class SubscriptionRules {
     /** The prefix of the names of these rules. */
-    public static final String PREFIX = "BuiltIn.Webhooks.";
+    public static final String PREFIX = Names.SUBSCRIPTION_RULES;
 
     /**
      * Retries for about a week. Only store failures make these rules fail, and a run that stopped retrying would stall

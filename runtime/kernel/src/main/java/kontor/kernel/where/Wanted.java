@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kontor.kernel.Names;
 import kontor.kernel.entity.Triggers;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -116,7 +117,8 @@ public final class Wanted {
                     return Matching.equal(null, Matching.at(message.data(), field.getKey()), value);
                 })
                 && wait.equals().entrySet().stream()
-                        .allMatch(entry -> !entry.getKey().startsWith(WaitAddress.EDGE) || crosses(entry, message.data()))
+                        .allMatch(
+                                entry -> !entry.getKey().startsWith(WaitAddress.EDGE) || crosses(entry, message.data()))
                 && !seen(wait).contains(message.id());
     }
 
@@ -125,7 +127,7 @@ public final class Wanted {
         return Triggers.crosses(
                 Trigger.Edge.valueOf(edge.get("edge").asText()),
                 edge.hasNonNull("value") ? edge.get("value") : null,
-                data.get(Triggers.BEFORE),
+                data.get(Names.BEFORE),
                 Matching.at(data, entry.getKey().substring(WaitAddress.EDGE.length())));
     }
 

@@ -171,7 +171,8 @@ class FormsTest {
 
     @Test
     void aForgottenRowOfARecordThatNoNodeHasLoadedSaysWhatToChange() {
-        assertThatThrownBy(() -> Json.row(Json.object().put("id", "bob").putNull("name"), Strict.class))
+        assertThatThrownBy(
+                        () -> UnreadableRows.read(Json.object().put("id", "bob").putNull("name"), Strict.class))
                 .hasMessageContainingAll("Strict 'bob'", "as in a rehearsal", "accept null");
     }
 

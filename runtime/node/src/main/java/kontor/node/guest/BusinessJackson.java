@@ -29,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.model.NodeJackson;
 import kontor.kernel.model.OwnJackson;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +174,7 @@ public final class BusinessJackson implements OwnJackson {
             return new JsonSerializer<>() {
                 @Override
                 public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
-                    out.writeRawValue(NODE_WRITES.apply(value));
+                    out.writeRawValue(NodeJackson.write(value));
                 }
             };
         }
@@ -197,7 +198,7 @@ public final class BusinessJackson implements OwnJackson {
             return new JsonDeserializer<>() {
                 @Override
                 public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-                    return NODE_READS.apply(
+                    return NodeJackson.read(
                             context.readValue(in, JsonNode.class).toString(), type);
                 }
             };

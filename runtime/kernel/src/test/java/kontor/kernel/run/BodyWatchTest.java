@@ -1,11 +1,9 @@
-package kontor.kernel.guard;
+package kontor.kernel.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kontor.kernel.run.BodyWatch;
-import kontor.kernel.run.RunHost;
 import org.junit.jupiter.api.Test;
 
 class BodyWatchTest {

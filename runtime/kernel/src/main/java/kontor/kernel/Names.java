@@ -1,0 +1,30 @@
+package kontor.kernel;
+
+/** The stored names that a lower layer has to recognise, though their meaning is defined in a higher one. Internal. */
+public final class Names {
+    /** The type of the message that carries a write over HTTP. */
+    public static final String WRITE = "kontor.write";
+
+    /** The type of the message that carries a page of an {@code each}. */
+    public static final String PAGE = "kontor.each";
+
+    /** The member of a message about a written field that has the field's previous value. */
+    public static final String BEFORE = "$before";
+
+    /** The type of the message that a verified webhook becomes. */
+    public static final String WEBHOOK_RECEIVED = "Webhook.received";
+
+    /** The type of the message that records the id under which a signed content first arrived. */
+    public static final String WEBHOOK_SEEN = "kontor.webhookSeen";
+
+    /** The start of the sources of webhooks' messages. */
+    public static final String WEBHOOK_SOURCE = "urn:kontor:webhook:";
+
+    /** The prefix of the rules of subscriptions. */
+    public static final String SUBSCRIPTION_RULES = "BuiltIn.Webhooks.";
+
+    /** The rule that forwards events to subscriptions. */
+    public static final String FORWARD_RULE = SUBSCRIPTION_RULES + "forward";
+
+    private Names() {}
+}
