@@ -3,33 +3,24 @@ package kontor.store.embedded;
 import java.nio.file.Path;
 import java.util.List;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.port.Store;
+import kontor.store.contract.NodeStoreContract;
 import kontor.store.journal.JournalStore;
-import kontor.store.journal.PlainJournal;
-import kontor.store.journal.PlainJournalContract;
-import kontor.testkit.contract.HistoryContract;
-import kontor.testkit.contract.StoreContract;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The embedded store fulfils the contract of all stores. */
 @Tag("slow")
-final class EmbeddedStoreContractTest extends StoreContract implements PlainJournalContract, HistoryContract {
+final class EmbeddedStoreContractTest extends NodeStoreContract {
     @TempDir
     Path folder = Path.of("");
 
     @Override
-    protected Store open(List<NounModel> nouns, int shards) {
+    protected JournalStore empty(List<NounModel> nouns, int shards) {
         return EmbeddedStore.open(folder, nouns, shards, Settings.standard());
     }
 
     @Override
-    protected void close(Store store) {
-        ((EmbeddedStore) store).close();
-    }
-
-    @Override
-    public PlainJournal journal() {
-        return ((JournalStore) store()).plain();
+    protected Path files() {
+        return folder;
     }
 }

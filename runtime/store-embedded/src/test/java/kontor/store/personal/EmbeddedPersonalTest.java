@@ -24,23 +24,17 @@ import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The contract over the embedded store, and failures of the key folder. */
+/** Failures of the key folder. */
 @Tag("when-store-changes")
-final class EmbeddedPersonalTest extends PersonalContract {
+final class EmbeddedPersonalTest extends Guests {
     private static final String OLD = "o".repeat(32);
     private static final String NEW = "n".repeat(32);
-
-    @Override
-    protected JournalStore empty() {
-        return open();
-    }
 
     private JournalStore open() {
         return EmbeddedStore.open(files(), List.of(), StoreFixtures.SHARDS, Settings.standard());
     }
 
-    @Override
-    protected Path files() {
+    private Path files() {
         return folder.resolve("data");
     }
 
@@ -182,7 +176,7 @@ final class EmbeddedPersonalTest extends PersonalContract {
 
     @Test
     void aSearchOfPersonalTextIsRefusedWhenItsRowsAreTooLarge() {
-        try (var store = node(empty())) {
+        try (var store = node(open())) {
             for (int i = 0; i < 17; i++) {
                 arrive(store, "g" + i, "Guest " + i, "x".repeat(1_000_000));
                 await(store.embed("Guest", "g" + i, 1, new float[] {1, i}));

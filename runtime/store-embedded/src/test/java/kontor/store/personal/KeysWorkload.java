@@ -35,7 +35,7 @@ public final class KeysWorkload implements Workload {
     public JournalStore open(Path folder) {
         var store = PersonalStore.ofNode(inner.apply(folder), settings(folder));
         try {
-            store.adopt(PersonalContract.MODEL);
+            store.adopt(Guests.MODEL);
             return store;
         } catch (RuntimeException e) {
             store.close();
@@ -55,10 +55,10 @@ public final class KeysWorkload implements Workload {
                 (_, of) -> assertThat(keys(of).has(MESSAGE) || keys(of).isDestroyed(MESSAGE))
                         .isTrue());
         trial.step(
-                () -> PersonalContract.arrive(store, "b", "Bob", "cellar"),
+                () -> Guests.arrive(store, "b", "Bob", "cellar"),
                 (later, _) -> assertThat(shown(later, "b")).contains("Dear Bob"));
         trial.step(
-                () -> PersonalContract.arrive(store, "a", "Ada", "attic"),
+                () -> Guests.arrive(store, "a", "Ada", "attic"),
                 (later, _) -> assertThat(shown(later, "a")).contains("attic"));
         trial.step(
                 () -> assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done()),
@@ -73,6 +73,6 @@ public final class KeysWorkload implements Workload {
     }
 
     private static String shown(JournalStore store, String id) {
-        return PersonalContract.shown((PersonalStore) store, id);
+        return Guests.shown((PersonalStore) store, id);
     }
 }

@@ -1,0 +1,42 @@
+package kontor.store.contract;
+
+import static kontor.kernel.port.Futures.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.Guests;
+import kontor.testkit.contract.StoreFixtures;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** All contracts of a store that says {@link JournalStore#shared}. */
+public abstract class SharedStoreContract extends NodeStoreContract {
+    /** Opens the last {@linkplain #empty empty} store once more, without nouns, as a second node does. */
+    protected abstract JournalStore again(int shards);
+
+    @Override
+    final boolean isShared() {
+        return true;
+    }
+
+    @Nested
+    final class TwoNodes extends Guests {
+        @Test
+        void anotherNodeHasDroppedItsCachedKeyWhenForgettingReturns() {
+            try (var one = node(empty(List.of(), StoreFixtures.SHARDS));
+                    var other = node(again(StoreFixtures.SHARDS))) {
+                arrive(one, "a", "Ada", "attic");
+                assertThat(shown(other, "a")).contains("Ada");
+                long before = other.erasures();
+
+                await(one.forget("Guest", "a"));
+
+                assertThat(shown(other, "a")).doesNotContain("Ada");
+                assertThat(other.erasures())
+                        .as("which makes its entities load again")
+                        .isGreaterThan(before);
+            }
+        }
+    }
+}
