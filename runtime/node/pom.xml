@@ -163,6 +163,11 @@
         </dependency>
         <dependency>
           <groupId>kontor</groupId>
+          <artifactId>kontor-store-contract</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
           <artifactId>kontor-vocabulary</artifactId>
           <scope>test</scope>
         </dependency>

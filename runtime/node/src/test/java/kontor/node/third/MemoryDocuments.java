@@ -1,0 +1,67 @@
+package kontor.node.third;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.spi.Documents;
+
+/** Documents in maps. */
+final class MemoryDocuments implements Documents {
+    private final Map<Map.Entry<Table, String>, NavigableMap<Long, Entry>> partitions = new HashMap<>();
+    private final NavigableMap<String, Long> highest = new TreeMap<>();
+
+    private NavigableMap<Long, Entry> rows(Table table, String name) {
+        return partitions.computeIfAbsent(Map.entry(table, name), _ -> new TreeMap<>());
+    }
+
+    private NavigableMap<Long, Entry> range(Table table, String name, long from, long to) {
+        return from > to ? new TreeMap<>() : rows(table, name).subMap(from, true, to, true);
+    }
+
+    @Override
+    public synchronized CompletionStage<Boolean> insert(List<Entry> events) {
+        var name = events.getFirst().actor();
+        var rows = rows(Table.EVENTS, name);
+        if (events.stream().anyMatch(event -> rows.containsKey(event.sequence()))) {
+            return completedStage(false);
+        }
+        events.forEach(event -> rows.put(event.sequence(), event));
+        highest.merge(name, rows.lastKey(), Math::max);
+        return completedStage(true);
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> put(Entry snapshot) {
+        rows(Table.SNAPSHOTS, snapshot.actor()).put(snapshot.sequence(), snapshot);
+        return completedStage(null);
+    }
+
+    @Override
+    public synchronized CompletionStage<List<Entry>> scan(Table table, String name, long from, long to, int limit) {
+        var rows = range(table, name, from, to);
+        var inOrder = table == Table.EVENTS ? rows : rows.descendingMap();
+        return completedStage(inOrder.values().stream().limit(limit).toList());
+    }
+
+    @Override
+    public synchronized CompletionStage<Void> delete(Table table, String name, long from, long to) {
+        range(table, name, from, to).clear();
+        return completedStage(null);
+    }
+
+    @Override
+    public synchronized CompletionStage<Long> highest(String name) {
+        return completedStage(highest.getOrDefault(name, 0L));
+    }
+
+    @Override
+    public synchronized CompletionStage<List<String>> names(String after, int limit) {
+        return completedStage(highest.tailMap(after, false).keySet().stream().limit(limit).toList());
+    }
+}

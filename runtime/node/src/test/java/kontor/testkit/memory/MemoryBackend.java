@@ -1,0 +1,13 @@
+package kontor.testkit.memory;
+
+import java.util.List;
+import kontor.kernel.backend.Backend;
+
+/** Hands out the ports beneath the memory store, which only this package can reach. */
+public final class MemoryBackend {
+    private MemoryBackend() {}
+
+    public static Backend empty(int shards) {
+        return new MemoryStore(List.of(), shards).backend();
+    }
+}
