@@ -62,6 +62,7 @@ final class MemoryDocuments implements Documents {
 
     @Override
     public synchronized CompletionStage<List<String>> names(String after, int limit) {
-        return completedStage(highest.tailMap(after, false).keySet().stream().limit(limit).toList());
+        return completedStage(
+                highest.tailMap(after, false).keySet().stream().limit(limit).toList());
     }
 }

@@ -3,10 +3,12 @@ package kontor.node.third;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -49,6 +51,14 @@ class ThirdStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
+    }
+
+    // The memory's ports accept any noun, because a rehearsal adopts none; a node's store refuses those that it lacks.
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return CompletableFuture.completedStage(noun)
+                .thenApply(backend().entities().nouns()::get)
+                .thenCompose(_ -> super.entity(noun, id));
     }
 
     @Override

@@ -95,7 +95,13 @@ class CassandraMaintenanceTest {
         }
         var after = noun(name, Second.class);
         try (var one = over(session, after);
-                var two = over(session, after)) {
+                var two = over(session, after);
+                var tool = CassandraStore.asItIs(Keyspace.settings(), List.of(), SHARDS)) {
+            tool.adopt(List.of(after));
+            assertThat(await(NounTables.read(new Cql(session))))
+                    .as("the columns, after a tool has looked")
+                    .anyMatch(column -> column.noun().equals(name) && !column.ready());
+
             CompletableFuture.allOf(CompletableFuture.runAsync(one::refresh), CompletableFuture.runAsync(two::refresh))
                     .join();
             for (var store : List.of(one, two)) {
