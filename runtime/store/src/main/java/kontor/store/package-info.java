@@ -1,6 +1,6 @@
 /**
- * Code that both stores share; the stores themselves are in {@code embedded} and {@code cassandra}. Begin with
- * {@link kontor.store.journal.JournalStore}, which both implement.
+ * Code that all stores share; each store is a module of its own. Begin with {@link kontor.store.spi.StoreProvider}, which opens one, and
+ * {@link kontor.store.journal.JournalStore}, which each implements.
  */
 @NullMarked
 package kontor.store;

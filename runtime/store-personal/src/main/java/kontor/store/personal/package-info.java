@@ -1,5 +1,5 @@
 /**
- * Encrypts personal data on its way into either store, and manages the keys. Begin with {@link PersonalStore}.
+ * Encrypts personal data on its way into any store, and manages the keys. Begin with {@link PersonalStore}.
  */
 @NullMarked
 package kontor.store.personal;
