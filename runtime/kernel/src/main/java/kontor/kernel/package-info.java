@@ -1,8 +1,9 @@
 /**
- * The pure core: no actors, clock, randomness, threads or I/O, with time and randomness passed in as arguments.
+ * The pure core: no actors, clock, randomness, threads or I/O, with time and randomness passed in as arguments. Begin
+ * with {@link kontor.kernel.shard.ShardMachine} for the protocol alone.
  *
- * <p>Read the packages in this order. Each uses only those before it; {@code ReadingOrderTest} reads this list, and names
- * the exceptions, which released types force.
+ * <p>For the whole, read the packages in this order. Each uses only those before it; {@code ReadingOrderTest} reads this list, and names
+ * the exceptions: nearly all are released types, which keep their packages.
  *
  * <ol>
  *   <li>Helpers: {@link kontor.kernel.text}, {@link kontor.kernel.schedule}, {@link kontor.kernel.rate}.
@@ -16,8 +17,6 @@
  *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend}.
  *   <li>Checks of a business: {@link kontor.kernel.lint}, {@link kontor.kernel.release}, {@link kontor.kernel.access}.
  * </ol>
- *
- * <p>For the protocol alone, begin with {@link kontor.kernel.shard.ShardMachine}.
  */
 @NullMarked
 package kontor.kernel;

@@ -20,7 +20,7 @@ import kontor.sdk.spi.Code;
 /**
  * Reads and writes JSON text with a mapper.
  *
- * <p>It writes a tree by hand, exactly as Jackson does, because stored hashes are computed from this text. A message is
+ * <p>It writes a tree itself, exactly as Jackson does, because stored hashes are computed from this text. A message is
  * written about ten times, in pieces of a few dozen bytes, and for those Jackson takes longer to set up a generator than
  * to write.
  */

@@ -1,6 +1,6 @@
 /**
  * The execution of a run: a rule's body is replayed against its recorded steps, and new steps are carried out through a
- * host. Read upwards:
+ * host. Begin with {@link kontor.kernel.run.KernelRun} for an overview, or read from the bottom up:
  *
  * <ol>
  *   <li>the stored values: {@link kontor.kernel.run.StepRecord}, {@code StepKind}, {@link kontor.kernel.run.RunRecord};

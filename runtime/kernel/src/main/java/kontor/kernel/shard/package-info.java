@@ -1,5 +1,6 @@
 /**
- * A shard as a state machine: it accepts messages, and drives runs, the outbox, timers and schedules. Read upwards:
+ * A shard as a state machine: it accepts messages, and drives runs, the outbox, timers and schedules. Begin with
+ * {@link kontor.kernel.shard.ShardMachine} for an overview, or read from the bottom up:
  *
  * <ol>
  *   <li>input and output: {@link kontor.kernel.shard.ShardCommand}, {@link kontor.kernel.shard.ShardEvent},
