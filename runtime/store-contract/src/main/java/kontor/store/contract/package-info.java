@@ -1,4 +1,4 @@
-/** The tests that every store of a node passes. Extend {@link kontor.store.contract.NodeStoreContract}. */
+/** The tests that every store of a node passes. Begin with {@link kontor.store.contract.NodeStoreContract}. */
 @NullMarked
 package kontor.store.contract;
 
