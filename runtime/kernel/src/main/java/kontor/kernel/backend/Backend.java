@@ -1,12 +1,4 @@
 package kontor.kernel.backend;
 
 /** Keeps the rows of a store. Its ports put, get, delete and scan; all rules are in {@link BackendStore}. */
-public interface Backend {
-    ShardWrites writes();
-
-    ShardRows shardRows();
-
-    EntityRows entities();
-
-    ListRows lists();
-}
+public record Backend(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists) {}

@@ -216,7 +216,7 @@ public abstract class BackendStore implements Store {
 
     /** Fills the columns that were added after an instant, in the rows that were written since. Blocks. */
     public void refill(Instant after) {
-        await(Rebuild.refill(backend().entities(), this, after));
+        await(Rebuild.refill(backend().entities(), after));
     }
 
     @Override
@@ -226,12 +226,12 @@ public abstract class BackendStore implements Store {
 
     /** Returns the problems of all entities, and reports progress in entities. */
     public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return catching(() -> Verify.all(backend().entities(), progress));
+        return catching(() -> Verify.all(backend().entities(), null, progress));
     }
 
     @Override
     public CompletionStage<List<String>> problems(@Nullable String noun) {
-        return verify(_ -> {}).thenApply(all -> Verify.about(noun, all));
+        return catching(() -> Verify.all(backend().entities(), noun, _ -> {}));
     }
 
     // --- lists

@@ -69,6 +69,11 @@ public interface EntityRows extends Histories {
         return CompletableFuture.completedStage(Map.of());
     }
 
+    /** Whether a gap counts as filled although a row was left out, because its history lacks an event. Otherwise the store is refused. */
+    default boolean opensDespiteDamage() {
+        return false;
+    }
+
     // --- rows
 
     /** Returns the ids after an id, in ascending order, those of deleted entities included. */
@@ -76,6 +81,12 @@ public interface EntityRows extends Histories {
 
     /** Like {@link #allIds}, in the order in which entities are verified and rebuilt. Of two with a unique value, the first keeps it. */
     default CompletionStage<List<String>> idsAsStored(String noun, @Nullable String after, int limit) {
+        return allIds(noun, after, limit);
+    }
+
+    /** Like {@link #allIds}, but may leave out the entities that were not written since an instant. No table is too large for it. */
+    default CompletionStage<List<String>> idsWrittenSince(
+            String noun, Instant since, @Nullable String after, int limit) {
         return allIds(noun, after, limit);
     }
 

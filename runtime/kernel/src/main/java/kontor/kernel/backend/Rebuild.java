@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import kontor.kernel.backend.EntityRows.Gap;
@@ -15,14 +16,11 @@ import kontor.kernel.backend.Histories.Head;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Claim;
-import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.sdk.words.Condition.Operator;
+import org.jspecify.annotations.Nullable;
 
 /** Rebuilds a noun's rows from its events and claims their unique values, while the entities continue to write. */
 public final class Rebuild {
@@ -31,6 +29,8 @@ public final class Rebuild {
 
     private final EntityRows rows;
     private final NounModel noun;
+    /** The refusal of a row that was left as it is. It is thrown once the other rows are rebuilt. */
+    private volatile @Nullable KontorException damage;
 
     public Rebuild(EntityRows rows, String noun) {
         this.rows = rows;
@@ -45,86 +45,113 @@ public final class Rebuild {
     }
 
     /** Rebuilds the rows that were written since a column was added after an instant, perhaps by a node that does not know it. */
-    static CompletionStage<Void> refill(EntityRows rows, Queries lists, Instant after) {
+    static CompletionStage<Void> refill(EntityRows rows, Instant after) {
         return rows.columnsAdded(after)
-                .thenCompose(added -> Parallel.each(added.entrySet(), 1, one -> {
-                    var written = new Filter.Compare(
-                            "updatedAt", Operator.GTE, Json.of(one.getValue().minus(MAX_CLOCK_SKEW)));
-                    return Parallel.pages(
-                            last -> lists.ids(one.getKey(), written, last, Parallel.PAGE),
-                            new Rebuild(rows, one.getKey())::page);
-                }));
+                .thenCompose(added -> Parallel.each(
+                        added.entrySet(),
+                        1,
+                        one -> new Rebuild(rows, one.getKey())
+                                .since(one.getValue().minus(MAX_CLOCK_SKEW))));
+    }
+
+    private CompletionStage<Void> since(Instant since) {
+        return Parallel.pages(last -> rows.idsWrittenSince(noun.name(), since, last, Parallel.PAGE), this::page)
+                .thenRun(this::refuseDamage);
     }
 
     /** Rebuilds all rows, and returns their number. Reports progress in rows. */
     public CompletionStage<Long> all(LongConsumer progress) {
+        return all(progress, false);
+    }
+
+    private CompletionStage<Long> all(LongConsumer progress, boolean despiteDamage) {
         var done = new AtomicLong();
-        return eachPage(Gap.VALUES, ids -> page(ids).thenRun(() -> progress.accept(done.addAndGet(ids.size()))))
+        return eachPage(ids -> page(ids).thenRun(() -> progress.accept(done.addAndGet(ids.size()))))
+                .thenRun(despiteDamage ? () -> {} : this::refuseDamage)
+                .thenCompose(_ -> rows.filled(noun, Gap.VALUES))
                 .thenApply(_ -> done.get());
+    }
+
+    private void refuseDamage() {
+        if (damage != null) {
+            throw damage;
+        }
     }
 
     private CompletionStage<Long> fillValues() {
         rows.inform("a field of " + noun.name()
                 + " has a new type, default or index: its rows are rebuilt from its events");
-        return all(done -> {
-            if (done % LOG_EVERY == 0) {
-                rows.inform(done + " rows of " + noun.name() + " done");
-            }
-        });
+        return all(
+                done -> {
+                    if (done % LOG_EVERY == 0) {
+                        rows.inform(done + " rows of " + noun.name() + " done");
+                    }
+                },
+                rows.opensDespiteDamage());
     }
 
     private CompletionStage<Void> fillClaims() {
-        return eachPage(
-                Gap.CLAIMS,
-                ids -> rows.snapshot(store -> Parallel.all(
+        return eachPage(ids -> rows.snapshot(store -> Parallel.all(
                                 ids,
                                 Parallel.GENTLY,
                                 id -> store.entity(noun.name(), id)
                                         .thenApply(row -> Verify.claimsOf(noun, id, row.orElse(EntityState.NONE)))))
                         .thenCompose(claims ->
-                                claim(claims.stream().flatMap(List::stream).toList())));
+                                claim(claims.stream().flatMap(List::stream).toList())))
+                .thenCompose(_ -> rows.filled(noun, Gap.CLAIMS));
     }
 
-    private CompletionStage<Void> eachPage(Gap gap, Function<List<String>, CompletionStage<?>> work) {
-        return Parallel.pages(after -> rows.idsAsStored(noun.name(), after, Parallel.PAGE), work)
-                .thenCompose(_ -> rows.filled(noun, gap));
+    private CompletionStage<Void> eachPage(Function<List<String>, CompletionStage<?>> work) {
+        return Parallel.pages(after -> rows.idsAsStored(noun.name(), after, Parallel.PAGE), work);
     }
 
     private CompletionStage<Void> page(List<String> ids) {
         return Parallel.each(
                 Parallel.chunks(ids, rows.batchSize()),
                 1,
-                batch -> rows.snapshot(store -> Parallel.all(batch, Parallel.GENTLY, id -> fold(store, noun, id)))
+                batch -> rows.snapshot(
+                                store -> Parallel.all(batch, Parallel.GENTLY, id -> fold(store, noun, id, this::leave)))
                         .thenCompose(found ->
                                 replace(found.stream().flatMap(Optional::stream).toList())));
     }
 
-    /** Folds an entity's events up to the version of its row. Refused if its history ends before that. */
-    public static CompletionStage<Optional<Rebuilt>> fold(Histories store, NounModel noun, String id) {
+    private void leave(KontorException refusal) {
+        rows.warn(String.valueOf(refusal.getMessage()));
+        damage = refusal;
+    }
+
+    /** Folds an entity's events up to the version of its row. Empty without a row, or if one of those events is missing. */
+    public static CompletionStage<Optional<Rebuilt>> fold(
+            Histories store, NounModel noun, String id, Consumer<KontorException> damaged) {
         return store.head(noun.name(), id)
                 .thenCompose(head -> head.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : fold(store, noun, id, head.get()).thenApply(Optional::of));
+                        : fold(store, noun, id, head.get(), damaged));
     }
 
-    private static CompletionStage<Rebuilt> fold(Histories store, NounModel noun, String id, Head head) {
+    private static CompletionStage<Optional<Rebuilt>> fold(
+            Histories store, NounModel noun, String id, Head head, Consumer<KontorException> damaged) {
         var fold = new Object() {
             EntityState entity = EntityState.NONE;
             long born;
         };
         return store.replay(noun.name(), id, head.version(), event -> {
-                    fold.entity = Entities.evolve(noun, fold.entity, event);
-                    fold.born = event.kind() == EntityEvent.Kind.CREATED ? event.version() : fold.born;
+                    // The events after a missing one would give a row without that one's change.
+                    if (event.version() == fold.entity.version() + 1) {
+                        fold.entity = Entities.evolve(noun, fold.entity, event);
+                        fold.born = event.kind() == EntityEvent.Kind.CREATED ? event.version() : fold.born;
+                    }
                 })
                 .thenApply(_ -> {
                     if (fold.entity.version() < head.version()) {
-                        throw new KontorException(
+                        damaged.accept(new KontorException(
                                 Code.STORE_FAILED,
                                 noun.name() + " '" + id + "' is at version " + head.version()
                                         + ", but its history ends at " + fold.entity.version()
-                                        + "; its row was left as it is. Restore the store from a backup");
+                                        + "; its row was left as it is. Restore the store from a backup"));
+                        return Optional.empty();
                     }
-                    return new Rebuilt(id, head.mark(), fold.entity, fold.born);
+                    return Optional.of(new Rebuilt(id, head.mark(), fold.entity, fold.born));
                 });
     }
 

@@ -15,12 +15,21 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Claim;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the hash chain, the row and the claims of every entity, and gives a sentence for the first problem of each. */
 public final class Verify {
     /** The maximum number of problems that are reported. */
     public static final int MOST_PROBLEMS = 100;
+
+    /** The refusals that say nothing about the data. They fail the check, and are no problem of an entity. */
+    private static final List<Code> UNANSWERED = List.of(
+            Code.STORE_CLOSED,
+            Code.STORE_OVERLOADED,
+            Code.READ_TOO_SLOW,
+            Code.CASSANDRA_UNREACHABLE,
+            Code.TOO_MANY_TOMBSTONES);
 
     private final EntityRows rows;
     private final List<String> problems = new ArrayList<>();
@@ -30,24 +39,20 @@ public final class Verify {
         this.rows = rows;
     }
 
-    static CompletionStage<List<String>> all(EntityRows rows, LongConsumer progress) {
+    /** Returns the problems of a noun, or of all nouns if it is null. */
+    static CompletionStage<List<String>> all(EntityRows rows, @Nullable String only, LongConsumer progress) {
         var verify = new Verify(rows);
-        return Parallel.each(rows.nouns().models(), 1, noun -> verify.noun(noun, progress))
+        var nouns = rows.nouns().models().stream()
+                .map(NounModel::name)
+                .filter(noun -> only == null || only.equals(noun))
+                .toList();
+        return Parallel.each(nouns, 1, noun -> verify.noun(noun, progress))
                 .thenApply(_ -> verify.problems.stream().limit(MOST_PROBLEMS).toList());
     }
 
-    /** Returns those of all problems that concern a noun, or all of them if it is null. */
-    public static List<String> about(@Nullable String noun, List<String> all) {
-        // A truncated list may lack the noun's problems, so it is reported unfiltered.
-        return noun == null || all.size() >= MOST_PROBLEMS
-                ? all
-                : all.stream().filter(one -> one.startsWith(noun + " '")).toList();
-    }
-
-    // Ids are read again after each page, so a store that is closed or away fails the check instead of looking damaged.
-    private CompletionStage<Void> noun(NounModel noun, LongConsumer progress) {
+    private CompletionStage<Void> noun(String noun, LongConsumer progress) {
         return Parallel.pages(
-                after -> rows.idsAsStored(noun.name(), after, Parallel.PAGE)
+                after -> rows.idsAsStored(noun, after, Parallel.PAGE)
                         .thenApply(ids -> problems.size() < MOST_PROBLEMS ? ids : List.of()),
                 ids -> page(noun, ids).thenAccept(found -> {
                     found.forEach(problem -> problem.ifPresent(problems::add));
@@ -57,7 +62,7 @@ public final class Verify {
     }
 
     // A byte that breaks a row's or an event's JSON fails the whole page. Its entities are then read one by one.
-    private CompletionStage<List<Optional<String>>> page(NounModel noun, List<String> ids) {
+    private CompletionStage<List<Optional<String>>> page(String noun, List<String> ids) {
         return rows.snapshot(store -> Parallel.all(ids, Parallel.GENTLY, id -> new Check(noun, id).repeated(store, 1)))
                 .exceptionallyCompose(_ -> Parallel.all(ids, Parallel.GENTLY, id -> {
                     var check = new Check(noun, id);
@@ -93,8 +98,9 @@ public final class Verify {
         private EntityState folded = EntityState.NONE;
         private @Nullable String broken;
 
-        Check(NounModel noun, String id) {
-            this.noun = noun;
+        // A release may change the noun during a long check, and its rows with it.
+        Check(String noun, String id) {
+            this.noun = rows.nouns().model(noun);
             this.id = id;
         }
 
@@ -107,7 +113,7 @@ public final class Verify {
                             ? completedStage(problem)
                             : rows.awaitWrites(times)
                                     .thenCompose(again -> again
-                                            ? new Check(noun, id).repeated(store, times + 1)
+                                            ? new Check(noun.name(), id).repeated(store, times + 1)
                                             : completedStage(problem)));
         }
 
@@ -159,6 +165,10 @@ public final class Verify {
         // A parser's message would quote the data.
         Optional<String> unreadable(Throwable failure) {
             var cause = Futures.cause(failure);
+            if (cause instanceof KontorException refusal
+                    && UNANSWERED.stream().anyMatch(code -> code.is(refusal.code()))) {
+                throw refusal;
+            }
             var part = hasRow
                     ? "its history cannot be read at or after version " + (folded.version() + 1)
                     : "its row cannot be read";

@@ -19,10 +19,12 @@ import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.where.Filter;
+import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Retries;
 import kontor.store.cassandra.entity.EntityPlans;
@@ -129,6 +131,15 @@ final class CassandraEntities implements EntityRows {
         var table = nouns.get(noun);
         return metrics.read(() ->
                 new NounQuery(cql, table, Filter.EVERY, table.some(List.of()), Long.MAX_VALUE).allIds(after, limit));
+    }
+
+    @Override
+    public CompletionStage<List<String>> idsWrittenSince(
+            String noun, Instant since, @Nullable String after, int limit) {
+        var table = nouns.get(noun);
+        var written = new Filter.Compare("updatedAt", Operator.GTE, Json.of(since));
+        return metrics.read(
+                () -> new NounQuery(cql, table, written, table.some(List.of()), Long.MAX_VALUE).ids(after, limit));
     }
 
     @Override

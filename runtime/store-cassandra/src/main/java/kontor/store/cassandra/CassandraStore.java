@@ -9,10 +9,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
-import kontor.kernel.backend.EntityRows;
-import kontor.kernel.backend.ListRows;
-import kontor.kernel.backend.ShardRows;
-import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
@@ -55,9 +51,6 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final PlainJournal journal;
     private final Backend backend;
 
-    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists)
-            implements Backend {}
-
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
     private volatile boolean inspected;
 
@@ -81,7 +74,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
 
         this.journal = new DocumentJournal(new CassandraDocuments(cql, retries, pendingWrites));
         var runReads = new RunReads(cql, shards);
-        this.backend = new Ports(
+        this.backend = new Backend(
                 new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
                 new ShardReads(cql, shards, runReads, logs, metrics),
                 new CassandraEntities(cql, nouns, createsSchema, metrics, retries, pendingWrites, pendingEntityWrites),

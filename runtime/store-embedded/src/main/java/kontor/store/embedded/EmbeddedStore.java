@@ -15,10 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
-import kontor.kernel.backend.EntityRows;
-import kontor.kernel.backend.ListRows;
-import kontor.kernel.backend.ShardRows;
-import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
@@ -123,11 +119,8 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.backend = ports();
     }
 
-    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists)
-            implements Backend {}
-
     private Backend ports() {
-        return new Ports(
+        return new Backend(
                 new EmbeddedWrites(writer, nouns),
                 new EmbeddedShardRows(readers, writer),
                 new SqliteEntities(nouns, writer, lag, readers, listReaders, embeddings),

@@ -104,6 +104,12 @@ final class SqliteEntities implements EntityRows {
         return writeUnlogged(tables -> nouns.filled(tables.db, table, gap));
     }
 
+    // One damaged history must not keep a business from starting, nor `kontor verify` from naming it.
+    @Override
+    public boolean opensDespiteDamage() {
+        return true;
+    }
+
     // --- rows
 
     @Override
@@ -124,7 +130,7 @@ final class SqliteEntities implements EntityRows {
     @Override
     public CompletionStage<List<String>> idsAsStored(String noun, @Nullable String after, int limit) {
         var table = nouns.get(noun);
-        return readers.read(db -> db.list(
+        return listReaders.read(db -> db.list(
                 "SELECT id FROM " + table.relation() + " WHERE _row > ? ORDER BY _row LIMIT ?",
                 row -> row.getString(1),
                 after == null
@@ -204,7 +210,7 @@ final class SqliteEntities implements EntityRows {
 
     @Override
     public <T> CompletionStage<T> snapshot(Function<Histories, CompletionStage<T>> reads) {
-        return readers.readInTransaction(db -> new SqliteHistories(db, nouns).run(reads));
+        return listReaders.readInTransaction(db -> new SqliteHistories(db, nouns).run(reads));
     }
 
     // --- claims

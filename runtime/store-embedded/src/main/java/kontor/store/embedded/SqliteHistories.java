@@ -74,9 +74,10 @@ record SqliteHistories(SqlConnection db, NounCatalog nouns) implements Histories
     /** Writes the fields of a row, on the writer's thread. An entity that has changed in the meantime is folded again here. */
     void replace(SqliteNounTable table, Rebuilt row) throws SQLException {
         if (!table.columns().isEmpty() && !refill(table, row)) {
-            refill(
-                    table,
-                    run(store -> Rebuild.fold(store, table.noun(), row.id())).orElseThrow());
+            var again = run(store -> Rebuild.fold(store, table.noun(), row.id(), damage -> {
+                throw damage;
+            }));
+            refill(table, again.orElseThrow());
         }
     }
 

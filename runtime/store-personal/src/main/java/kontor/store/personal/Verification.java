@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 
 import java.util.List;
 import java.util.function.LongConsumer;
-import kontor.kernel.backend.Verify;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +22,10 @@ public final class Verification {
 
     /** Returns the problems of a noun, or of all nouns if it is null. */
     public List<String> problems(@Nullable String noun, LongConsumer progress) {
-        return Verify.about(noun, await(store.verify(progress)));
+        var all = await(store.verify(progress));
+        // A truncated list may lack the noun's problems, so it is reported unfiltered.
+        return noun == null || all.size() >= JournalStore.MOST_PROBLEMS
+                ? all
+                : all.stream().filter(one -> one.startsWith(noun + " '")).toList();
     }
 }

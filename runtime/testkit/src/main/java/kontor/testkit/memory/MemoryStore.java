@@ -6,10 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
-import kontor.kernel.backend.EntityRows;
-import kontor.kernel.backend.ListRows;
-import kontor.kernel.backend.ShardRows;
-import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -29,9 +25,6 @@ public final class MemoryStore extends BackendStore {
     /** Null where the store was made without a model. */
     private @Nullable MemoryErasure erasure;
 
-    private record Ports(ShardWrites writes, ShardRows shardRows, EntityRows entities, ListRows lists)
-            implements Backend {}
-
     /** An empty store for all nouns of a model. */
     public MemoryStore(Model model, int shards) {
         this(model.nouns(), shards);
@@ -42,7 +35,7 @@ public final class MemoryStore extends BackendStore {
     public MemoryStore(Collection<NounModel> nouns, int shards) {
         this.tables = new MemoryTables(shards);
         this.entities = new MemoryEntities(tables, nouns);
-        this.backend = new Ports(
+        this.backend = new Backend(
                 new MemoryWrites(tables), new MemoryShardRows(tables), entities, new MemoryLists(tables, entities));
     }
 

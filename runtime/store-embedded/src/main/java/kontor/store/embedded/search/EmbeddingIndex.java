@@ -100,7 +100,6 @@ public final class EmbeddingIndex {
     /** Returns the nearest rows that match a filter. The rows are read on {@code pool}. */
     public CompletionStage<List<Scored>> nearest(
             ReaderPool pool, SqliteNounTable table, float[] vector, Filter where, int limit) {
-
         return vectorsOf(table)
                 .thenCompose(vectors -> pool.readInTransaction(db -> {
                     var search = new NearestSearch(db, table, where, limit);

@@ -64,6 +64,7 @@ public final class ShardReads implements ShardRows {
     private final CassandraMetrics metrics;
 
     /** A row of {@code k_shard}. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record SlotRow(SlotKind kind, String name, long n, long m, byte[] body) {
         static List<SlotRow> of(List<Row> rows) {
             var used = new ArrayList<SlotRow>();
