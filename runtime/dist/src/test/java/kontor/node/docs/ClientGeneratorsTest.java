@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import kontor.node.TestNode;
-import org.junit.jupiter.api.Order;
+import kontor.node.process.TakesMinutes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * generator and the TypeScript compiler if they are not installed yet.
  */
 @Tag("slow")
-@Order(0) // The longest test of the module.
+@TakesMinutes
 class ClientGeneratorsTest {
     private static final String GENERATOR = "org.openapitools:openapi-generator-cli:7.17.0";
     private static final String TYPESCRIPT = "typescript@5.9.3";

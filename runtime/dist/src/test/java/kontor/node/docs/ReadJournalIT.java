@@ -11,6 +11,7 @@ import java.util.Map;
 import kontor.node.change.Operator;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
+import kontor.node.process.TakesMinutes;
 import kontor.node.process.UsesCluster;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
@@ -29,6 +30,7 @@ class ReadJournalIT {
 
     @Test
     @UsesCluster
+    @TakesMinutes
     void theSameProgramsReadCassandra() throws IOException {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

@@ -27,7 +27,6 @@ import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -114,7 +113,7 @@ class SqlKillNineIT {
 
     @Test
     @UsesCluster
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void aClusterLosesANode() throws Exception {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

@@ -26,7 +26,6 @@ import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -94,7 +93,7 @@ class StepsKillNineIT {
 
     @Test
     @UsesCluster
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void aClusterLosesANode() throws IOException {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

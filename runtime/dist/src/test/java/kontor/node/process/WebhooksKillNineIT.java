@@ -19,7 +19,6 @@ import kontor.node.webhook.Partner.Request;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every acknowledged event reaches the partner, in the order of its subject, although a node is killed on the way. */
@@ -63,7 +62,7 @@ class WebhooksKillNineIT {
 
     @Test
     @UsesCluster
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void inACluster() throws IOException {
         configuration();
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {

@@ -1,0 +1,13 @@
+package kontor.node.process;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Marks a test that only {@code ./kontor test --long} runs. */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG, disabledReason = "./kontor test --long runs it")
+public @interface TakesMinutes {}
