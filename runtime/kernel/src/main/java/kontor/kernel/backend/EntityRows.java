@@ -2,6 +2,7 @@ package kontor.kernel.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -130,12 +131,33 @@ public interface EntityRows extends Histories {
     /** Returns a {@linkplain PageItems page} of the events with a version above {@code after}, in order. */
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
 
-    /** Returns an entity's newest event that passes a test, and reads no further back. */
-    CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test);
+    /** Returns an entity's newest event that passes a test. The default reads back from its head, a {@link #batchSize} at a time. */
+    default CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+        var passed = new ArrayList<EntityEvent>();
+        return head(noun, id)
+                .thenCompose(head -> {
+                    var unread = new AtomicLong(head.map(Head::version).orElse(0L));
+                    return Parallel.repeat(() -> {
+                        long upTo = unread.getAndUpdate(version -> Math.max(0, version - batchSize()));
+                        return replay(noun, id, unread.get(), upTo, event -> {
+                                    if (test.test(event)) {
+                                        passed.add(event);
+                                    }
+                                })
+                                .thenApply(_ -> passed.isEmpty() && unread.get() > 0);
+                    });
+                })
+                .thenApply(_ -> passed.reversed().stream().findFirst());
+    }
 
     @Override
     default CompletionStage<Void> replay(String noun, String id, long version, Consumer<EntityEvent> events) {
-        var last = new AtomicLong();
+        return replay(noun, id, 0, version, events);
+    }
+
+    private CompletionStage<Void> replay(
+            String noun, String id, long after, long version, Consumer<EntityEvent> events) {
+        var last = new AtomicLong(after);
         return Parallel.repeat(() -> history(noun, id, last.get(), (int) Math.min(Parallel.PAGE, version - last.get()))
                 .thenApply(page -> {
                     page.forEach(events);
@@ -167,7 +189,7 @@ public interface EntityRows extends Histories {
     /** See {@link EntityStore#release}. */
     CompletionStage<Void> release(Claim claim);
 
-    // --- vectors; a backend without an index gets the two searches from VectorScan
+    // --- vectors; a backend without an index gets the two searches and scan from VectorScan
 
     /** See {@link EntityStore#embed}. The vector is valid and the backend's to keep; it is empty if it has no direction. */
     CompletionStage<Void> embed(String noun, String id, long version, float[] vector);

@@ -2,12 +2,16 @@ package kontor.kernel.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.rows.StoredSchedule;
@@ -79,9 +83,6 @@ public interface ListRows {
         return false;
     }
 
-    /** Returns the states of those of the runs that exist. */
-    CompletionStage<Map<String, RunState>> states(Set<String> runs);
-
     /** Returns the progress of a run's open {@code each}. */
     CompletionStage<Optional<EachState>> openEach(String run);
 
@@ -95,13 +96,41 @@ public interface ListRows {
     CompletionStage<Void> rows(
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page);
 
-    /** Returns the ids of the first rows that match after an id, in order. */
-    CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit);
-
     /** Scans the rows of a stored noun by id, with a member for every column. Refused with KON-3404 if there is no such noun. */
     CompletionStage<Void> storedRows(String noun, @Nullable String after, Sink<String, JsonNode> sink);
 
     // --- shortcuts
+
+    /** Returns the ids of the first rows that match after an id, in order. The default reads the whole of those rows. */
+    default CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        var ids = new ArrayList<String>();
+        var last = new AtomicReference<@Nullable String>(after);
+        return Parallel.repeat(() -> {
+                    var from = last.get();
+                    int rest = limit - ids.size();
+                    var paging = new Paging<Place, EntityRow>(PageItems.ofRows(rest), rest + 1L);
+                    return rows(noun, where, List.of(), from == null ? null : new Place(List.of(), from), paging)
+                            .thenApply(_ -> {
+                                var page = paging.page(Place::id);
+                                page.items().forEach(row -> ids.add(row.id()));
+                                last.set(page.cursor());
+                                return page.cursor() != null && ids.size() < limit;
+                            });
+                })
+                .thenApply(_ -> ids);
+    }
+
+    /** Returns the states of those of the runs that exist. The default is slow on a large store: it scans back to the oldest of them. */
+    default CompletionStage<Map<String, RunState>> states(Set<String> runs) {
+        var states = new HashMap<String, RunState>();
+        return runs(null, null, Mark.NEWEST, (_, run) -> {
+                    if (runs.contains(run.id())) {
+                        states.put(run.id(), run.state());
+                    }
+                    return states.size() < runs.size();
+                })
+                .thenApply(_ -> states);
+    }
 
     /** Returns the position of the newest message, or 0 if there is none. */
     default CompletionStage<Long> lastPosition() {

@@ -1,11 +1,15 @@
 package kontor.kernel.backend;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
+import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.StoredSchedule;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
@@ -15,16 +19,27 @@ import kontor.kernel.where.WaitAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a shard whose {@link Slot}s are one keyed table: three methods stand in for sixteen. Messages, runs and entities are left to
- * the subclass. The embedded store and Cassandra have other tables, and implement {@link RowAccess} directly.
+ * The rows of a shard whose {@link Slot}s are one keyed table: three methods stand in for sixteen, and three for six about messages and
+ * runs. The embedded store and Cassandra have other tables, and implement {@link RowAccess} directly.
  *
  * @param <X> the store's exception type
  */
 public abstract class SlotAccess<X extends Exception> implements RowAccess<X> {
     protected final int shard;
 
-    protected SlotAccess(int shard) {
+    private final int shards;
+
+    /** The state of a message in the log. */
+    public enum Logged {
+        ABSENT,
+        /** It waits for its runs. */
+        PENDING,
+        DISPATCHED
+    }
+
+    protected SlotAccess(int shard, int shards) {
         this.shard = shard;
+        this.shards = shards;
     }
 
     /** Reads a slot, which the same write may have put. */
@@ -35,6 +50,44 @@ public abstract class SlotAccess<X extends Exception> implements RowAccess<X> {
 
     /** Deletes a slot, if it exists. */
     protected abstract void deleteSlot(Class<? extends Slot> kind, String name) throws X;
+
+    protected abstract Logged logged(String source, String id) throws X;
+
+    /** Adds a message without runs to the log. If it is pending, the {@code owner} finds it when that shard recovers. */
+    protected abstract void append(Message message, int owner, boolean pending) throws X;
+
+    protected abstract @Nullable RunRecord findRun(String id) throws X;
+
+    @Override
+    public final boolean hasMessage(String source, String id) throws X {
+        return logged(source, id) != Logged.ABSENT;
+    }
+
+    @Override
+    public final boolean isPending(String source, String id) throws X {
+        return logged(source, id) == Logged.PENDING;
+    }
+
+    @Override
+    public final void addCaused(Stored.Caused caused) throws X {
+        append(caused.message(), Ids.shard(caused.message().subject(), shards), caused.pending());
+    }
+
+    @Override
+    public final void addMessage(Message message, List<RunRecord> runs) throws X {
+        append(message, shard, true);
+        addRuns(message.source(), message.id(), runs);
+    }
+
+    @Override
+    public final boolean hasRun(String id) throws X {
+        return findRun(id) != null;
+    }
+
+    @Override
+    public final RunRecord run(String id) throws X {
+        return Objects.requireNonNull(findRun(id), id);
+    }
 
     private static String name(Object owner, long number) {
         return owner + "." + number;

@@ -1,5 +1,6 @@
 package kontor.kernel.backend;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -8,11 +9,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -23,6 +26,17 @@ import org.jspecify.annotations.Nullable;
 public interface VectorScan extends EntityRows {
     /** Passes each matching row to a consumer, in the order of ids, with its vector or null. */
     CompletionStage<Void> scanVectors(String noun, Filter where, BiConsumer<EntityRow, float @Nullable []> rows);
+
+    /** Slow on a large store: each count and aggregate reads whole rows with their vectors. */
+    @Override
+    default CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
+        return scanVectors(
+                noun,
+                where,
+                (row, _) -> values.accept(paths.stream()
+                        .map(path -> Matching.value(row.entity(), row.id(), path))
+                        .toList()));
+    }
 
     @Override
     default CompletionStage<List<Scored>> nearest(String noun, float[] vector, Filter where, int limit) {

@@ -2,13 +2,11 @@ package kontor.store.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Backend;
-import kontor.kernel.backend.BackendStore;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
@@ -28,16 +26,15 @@ import kontor.store.cassandra.shard.ShardTables;
 import kontor.store.cassandra.shard.read.MessageReads;
 import kontor.store.cassandra.shard.read.RunReads;
 import kontor.store.cassandra.shard.read.ShardReads;
-import kontor.store.journal.JournalStore;
-import kontor.store.journal.PlainJournal;
-import kontor.store.spi.DocumentJournal;
+import kontor.store.spi.Documents;
+import kontor.store.spi.NodeStore;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The store of a cluster: a Cassandra keyspace that every node reads and writes. A shard's writes go through the
  * shard's log, to which only the owner of the newest epoch can append; see docs/internals/cassandra.md.
  */
-public final class CassandraStore extends BackendStore implements JournalStore {
+public final class CassandraStore extends NodeStore {
 
     private static final ShardLog.Limits BATCH = new ShardLog.Limits(512, 256 * 1024, CassandraLog.BUCKET);
 
@@ -48,7 +45,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
     private final PendingWrites pendingWrites = new PendingWrites();
     private final PendingEntityWrites pendingEntityWrites = new PendingEntityWrites();
     private final ShardLogs logs;
-    private final PlainJournal journal;
+    private final Documents documents;
     private final Backend backend;
 
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
@@ -72,7 +69,7 @@ public final class CassandraStore extends BackendStore implements JournalStore {
                 BATCH,
                 metrics);
 
-        this.journal = new DocumentJournal(new CassandraDocuments(cql, retries, pendingWrites));
+        this.documents = new CassandraDocuments(cql, retries, pendingWrites);
         var runReads = new RunReads(cql, shards);
         this.backend = new Backend(
                 new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
@@ -166,16 +163,9 @@ public final class CassandraStore extends BackendStore implements JournalStore {
         return inspected ? CompletableFuture.allOf() : super.fill();
     }
 
-    // --- entities
-
     @Override
-    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
-    }
-
-    @Override
-    public PlainJournal plain() {
-        return journal;
+    protected Documents documents() {
+        return documents;
     }
 
     // --- maintenance

@@ -5,7 +5,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Backend;
-import kontor.kernel.backend.BackendStore;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
@@ -37,9 +35,8 @@ import kontor.store.embedded.sqlite.SqliteLibrary;
 import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.table.TableLag;
 import kontor.store.embedded.table.WriterTables;
-import kontor.store.journal.JournalStore;
-import kontor.store.journal.PlainJournal;
-import kontor.store.spi.DocumentJournal;
+import kontor.store.spi.Documents;
+import kontor.store.spi.NodeStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
  */
-public final class EmbeddedStore extends BackendStore implements JournalStore {
+public final class EmbeddedStore extends NodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
 
     private final Path folder;
@@ -68,7 +65,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
     /** Makes one backup at a time. */
     private final ExecutorService backups;
 
-    private final PlainJournal plain;
+    private final Documents documents;
     private final Backend backend;
 
     private EmbeddedStore(
@@ -96,7 +93,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.folder = folder;
         this.backups = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("kontor-store-house").factory());
-        this.plain = new DocumentJournal(new EmbeddedDocuments(writer, readers));
+        this.documents = new EmbeddedDocuments(writer, readers);
         this.backend = ports();
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));
@@ -115,7 +112,7 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         this.embeddings = same.embeddings;
         this.folder = same.folder;
         this.backups = same.backups;
-        this.plain = same.plain;
+        this.documents = same.documents;
         this.backend = ports();
     }
 
@@ -222,16 +219,9 @@ public final class EmbeddedStore extends BackendStore implements JournalStore {
         }
     }
 
-    // --- entities
-
     @Override
-    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
-        return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
-    }
-
-    @Override
-    public PlainJournal plain() {
-        return plain;
+    protected Documents documents() {
+        return documents;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package kontor.testkit.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,9 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import kontor.kernel.backend.Histories;
 import kontor.kernel.backend.Nouns;
 import kontor.kernel.backend.VectorScan;
@@ -120,16 +117,6 @@ final class MemoryEntities implements VectorScan {
     }
 
     @Override
-    public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
-        return tables.done(() -> eachMatching(
-                noun,
-                where,
-                (id, row) -> values.accept(paths.stream()
-                        .map(path -> Matching.value(row.state, id, path))
-                        .toList())));
-    }
-
-    @Override
     public CompletionStage<Void> replace(NounModel noun, List<Rebuilt> rows) {
         return tables.done(() ->
                 rows.forEach(rebuilt -> row(noun.name(), rebuilt.id()).ifPresent(row -> {
@@ -143,27 +130,16 @@ final class MemoryEntities implements VectorScan {
 
     // --- events
 
-    private List<EntityEvent> events(String noun, String id) {
-        return row(noun, id).map(row -> row.history).orElse(List.of());
-    }
-
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return tables.now(() -> {
             var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
-            for (var event : events(noun, id)) {
-                if (event.version() > after && !page.add(event)) {
-                    break;
-                }
-            }
+            // Versions begin at 1 and have no gaps.
+            var events = row(noun, id).map(row -> row.history).orElse(List.of());
+            var _ = events.subList(Math.clamp(after, 0, events.size()), events.size()).stream()
+                    .allMatch(page::add);
             return page.items();
         });
-    }
-
-    @Override
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
-        return tables.now(
-                () -> events(noun, id).reversed().stream().filter(test).findFirst());
     }
 
     @Override

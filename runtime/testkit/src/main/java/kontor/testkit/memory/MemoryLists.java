@@ -2,30 +2,24 @@ package kontor.testkit.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Sink;
 import kontor.kernel.backend.Slot;
+import kontor.kernel.backend.SlotLists;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
-import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.shard.EachState;
-import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder;
 import kontor.kernel.where.RowOrder.Place;
@@ -33,7 +27,7 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** Scans messages, runs and rows in memory. */
-final class MemoryLists implements ListRows {
+final class MemoryLists implements SlotLists {
     private final MemoryTables tables;
     private final MemoryEntities entities;
 
@@ -85,40 +79,16 @@ final class MemoryLists implements ListRows {
     public CompletionStage<Void> runs(
             @Nullable RunState state, @Nullable String rule, Mark before, Sink<Mark, RunRecord> sink) {
         return scan(
-                () -> tables.runs.all().stream()
+                () -> tables.runs.all().reversed().stream()
                         .filter(row -> row.position < before.position()
                                 && (state == null || row.run.state() == state)
-                                && (rule == null || row.run.rule().equals(rule)))
-                        .sorted(Comparator.comparingLong(row -> -row.position)),
+                                && (rule == null || row.run.rule().equals(rule))),
                 row -> sink.add(new Mark(row.position, 0), row.run));
     }
 
     @Override
-    public CompletionStage<Map<String, RunState>> states(Set<String> runs) {
-        return tables.now(() -> {
-            var states = new HashMap<String, RunState>();
-            runs.stream()
-                    .filter(tables.runs::has)
-                    .forEach(id -> states.put(id, tables.runs.require(id).run.state()));
-            return states;
-        });
-    }
-
-    @Override
-    public CompletionStage<Optional<EachState>> openEach(String run) {
-        return tables.now(() -> tables.slots
-                .all(Slot.Each.class)
-                .map(Slot.Each::each)
-                .filter(each -> each.run().equals(run))
-                .map(OpenEach::state)
-                .findFirst());
-    }
-
-    @Override
-    public CompletionStage<Map<String, StoredSchedule>> schedules() {
-        return tables.now(() -> tables.slots
-                .all(Slot.Schedule.class)
-                .collect(Collectors.toMap(Slot.Schedule::rule, Slot.Schedule::schedule)));
+    public <T extends Slot> CompletionStage<Void> slots(Class<T> kind, ObjIntConsumer<T> slots) {
+        return tables.done(() -> tables.slots.each(kind, slots));
     }
 
     @Override
@@ -126,7 +96,7 @@ final class MemoryLists implements ListRows {
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page) {
         var order = new RowOrder(entities.nouns().get(noun), sort);
         return scan(
-                () -> matching(noun, where, null)
+                () -> entities.matching(noun, where).stream()
                         .map(row -> Map.entry(order.place(row.id(), row.entity()), row))
                         .filter(one -> after == null || order.comparator().compare(one.getKey(), after) > 0)
                         .sorted(Map.Entry.comparingByKey(order.comparator())),
@@ -134,20 +104,10 @@ final class MemoryLists implements ListRows {
     }
 
     @Override
-    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        return tables.now(() ->
-                matching(noun, where, after).map(EntityRow::id).limit(limit).toList());
-    }
-
-    @Override
     public CompletionStage<Void> storedRows(String noun, @Nullable String after, Sink<String, JsonNode> sink) {
         return scan(
-                () -> matching(noun, Filter.EVERY, after),
+                () -> entities.matching(noun, Filter.EVERY).stream()
+                        .filter(row -> after == null || RowOrder.compareIds(row.id(), after) > 0),
                 row -> sink.add(row.id(), Objects.requireNonNull(row.entity().state())));
-    }
-
-    private Stream<EntityRow> matching(String noun, Filter where, @Nullable String after) {
-        return entities.matching(noun, where).stream()
-                .filter(row -> after == null || RowOrder.compareIds(row.id(), after) > 0);
     }
 }

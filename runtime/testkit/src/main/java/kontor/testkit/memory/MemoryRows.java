@@ -6,7 +6,6 @@ import java.util.Objects;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.backend.SlotAccess;
 import kontor.kernel.entity.Stored;
-import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -17,7 +16,7 @@ final class MemoryRows extends SlotAccess<RuntimeException> {
     private final MemoryTables tables;
 
     MemoryRows(MemoryTables tables, int shard) {
-        super(shard);
+        super(shard, tables.shards);
         this.tables = tables;
     }
 
@@ -43,24 +42,18 @@ final class MemoryRows extends SlotAccess<RuntimeException> {
     }
 
     @Override
-    public boolean hasMessage(String source, String id) {
-        return tables.messages.has(source, id);
-    }
-
-    @Override
-    public boolean isPending(String source, String id) {
+    protected Logged logged(String source, String id) {
         var message = tables.messages.get(source, id);
-        return message != null && message.pending;
+        if (message == null) {
+            return Logged.ABSENT;
+        }
+        return message.pending ? Logged.PENDING : Logged.DISPATCHED;
     }
 
     @Override
-    public boolean hasRun(String id) {
-        return tables.runs.has(id);
-    }
-
-    @Override
-    public RunRecord run(String id) {
-        return tables.runs.require(id).run;
+    protected @Nullable RunRecord findRun(String id) {
+        var row = tables.runs.get(id);
+        return row == null ? null : row.run;
     }
 
     @Override
@@ -74,15 +67,8 @@ final class MemoryRows extends SlotAccess<RuntimeException> {
     }
 
     @Override
-    public void addCaused(Stored.Caused caused) {
-        tables.messages.append(
-                caused.message(), Ids.shard(caused.message().subject(), tables.shards), caused.pending());
-    }
-
-    @Override
-    public void addMessage(Message message, List<RunRecord> runs) {
-        var logged = tables.messages.append(message, shard, false);
-        runs.forEach(run -> tables.runs.insert(run, logged));
+    protected void append(Message message, int owner, boolean pending) {
+        tables.messages.append(message, owner, pending);
     }
 
     @Override

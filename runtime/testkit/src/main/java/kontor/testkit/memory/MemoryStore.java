@@ -35,8 +35,8 @@ public final class MemoryStore extends BackendStore {
     public MemoryStore(Collection<NounModel> nouns, int shards) {
         this.tables = new MemoryTables(shards);
         this.entities = new MemoryEntities(tables, nouns);
-        this.backend = new Backend(
-                new MemoryWrites(tables), new MemoryShardRows(tables), entities, new MemoryLists(tables, entities));
+        var lists = new MemoryLists(tables, entities);
+        this.backend = new Backend(new MemoryWrites(tables), new MemoryShardRows(tables, lists), entities, lists);
     }
 
     // --- personal data

@@ -33,8 +33,9 @@ final class MessageLog {
 
     private record Identity(String source, String id) {}
 
-    boolean has(String source, String id) {
-        return byIdentity.containsKey(new Identity(source, id));
+    @Nullable
+    Row at(long position) {
+        return byPosition.get(position);
     }
 
     @Nullable
@@ -42,11 +43,10 @@ final class MessageLog {
         return byIdentity.get(new Identity(source, id));
     }
 
-    Row append(Message message, int shard, boolean pending) {
+    void append(Message message, int shard, boolean pending) {
         var logged = new Row(++last, Copies.of(message, Message.class), shard, pending);
         byPosition.put(logged.position, logged);
         byIdentity.put(new Identity(message.source(), message.id()), logged);
-        return logged;
     }
 
     void remove(Row logged) {

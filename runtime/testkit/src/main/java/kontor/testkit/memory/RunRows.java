@@ -3,8 +3,9 @@ package kontor.testkit.memory;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs and their steps, in the order in which they were started. */
 final class RunRows {
-    private final Map<String, Row> rows = new LinkedHashMap<>();
+    private final SequencedMap<String, Row> rows = new LinkedHashMap<>();
     private long last;
 
     /** A run with its steps and its message. */
@@ -57,17 +58,13 @@ final class RunRows {
         }
     }
 
-    boolean has(String run) {
-        return rows.containsKey(run);
-    }
-
     @Nullable
     Row get(String run) {
         return rows.get(run);
     }
 
-    Collection<Row> all() {
-        return rows.values();
+    SequencedCollection<Row> all() {
+        return rows.sequencedValues();
     }
 
     void insert(RunRecord run, MessageLog.Row message) {

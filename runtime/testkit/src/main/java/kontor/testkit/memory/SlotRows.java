@@ -3,7 +3,7 @@ package kontor.testkit.memory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.function.ObjIntConsumer;
 import kontor.kernel.backend.Slot;
 import org.jspecify.annotations.Nullable;
 
@@ -29,19 +29,15 @@ final class SlotRows {
         of(kind).remove(new Key(shard, name));
     }
 
-    <T extends Slot> Stream<T> all(Class<T> kind) {
-        return of(kind).values().stream().map(kind::cast);
-    }
-
-    <T extends Slot> Stream<T> ofShard(int shard, Class<T> kind) {
-        return of(kind).entrySet().stream()
-                .filter(one -> one.getKey().shard() == shard)
-                .map(one -> kind.cast(one.getValue()));
+    <T extends Slot> void each(Class<T> kind, ObjIntConsumer<T> slots) {
+        of(kind).forEach((key, slot) -> slots.accept(kind.cast(slot), key.shard()));
     }
 
     List<Slot> ofShard(int shard) {
-        return kinds.keySet().stream()
-                .<Slot>flatMap(kind -> ofShard(shard, kind.asSubclass(Slot.class)))
+        return kinds.values().stream()
+                .flatMap(slots -> slots.entrySet().stream())
+                .filter(one -> one.getKey().shard() == shard)
+                .map(Map.Entry::getValue)
                 .toList();
     }
 }

@@ -1,0 +1,58 @@
+package kontor.store.spi;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.backend.BackendStore;
+import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityState;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/** A node's whole store. A subclass gives its {@link #backend} and its {@link #documents}, and closes them. */
+public abstract class NodeStore extends BackendStore implements JournalStore {
+    /** Returns the port of the rows that belong to no shard. */
+    protected abstract Documents documents();
+
+    @Override
+    public PlainJournal plain() {
+        return new DocumentJournal(documents());
+    }
+
+    /** Refused with KON-3404 if the store has no such noun, so that a port which keeps all nouns in one table need not ask. */
+    @Override
+    public CompletionStage<Optional<EntityState>> entity(String noun, String id) {
+        return Parallel.catching(() -> {
+            backend().entities().nouns().get(noun);
+            return super.entity(noun, id);
+        });
+    }
+
+    @Override
+    public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
+        return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
+    }
+
+    /** Refused with KON-3006, unless a subclass can copy itself. */
+    @Override
+    public CompletionStage<Void> backup(String file) {
+        return CompletableFuture.failedStage(new KontorException(
+                Code.BACKUP_FAILED, "this store is not copied into a file; back it up with the tools of its database"));
+    }
+
+    /** Returns null. A store that can lose its database overrides this, or its node looks healthy without it. */
+    @Override
+    public @Nullable String trouble() {
+        return null;
+    }
+
+    @Override
+    public Map<String, Double> figures() {
+        return Map.of();
+    }
+}
