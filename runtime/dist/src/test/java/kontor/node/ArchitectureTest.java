@@ -97,6 +97,7 @@ class ArchitectureTest {
     static void read() {
         kontor = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(location -> !location.contains("-tests.jar"))
                 .importPackages("kontor");
     }
 

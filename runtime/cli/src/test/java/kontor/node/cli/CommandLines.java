@@ -1,5 +1,6 @@
 package kontor.node.cli;
 
+import kontor.kernel.model.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +19,7 @@ public final class CommandLines {
     /** The exit code and the output of a command. */
     public record Printed(int exit, String out, String err) {
         public JsonNode json() {
-            return Operator.json(out);
+            return Json.parse(out);
         }
     }
 
