@@ -56,13 +56,15 @@ public final class SqliteLibrary {
             return SQLiteJDBCLoader.initialize();
         } catch (Exception e) {
             // The temporary folder is tried next. If that fails too, the error names both.
-            System.clearProperty(PATH);
             if (temporary == null) {
                 System.clearProperty(UNPACKED);
             } else {
                 System.setProperty(UNPACKED, temporary);
             }
             return false;
+        } finally {
+            // A business's own version of the driver would otherwise load this library.
+            System.clearProperty(PATH);
         }
     }
 

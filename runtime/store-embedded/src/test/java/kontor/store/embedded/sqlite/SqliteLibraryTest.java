@@ -22,7 +22,7 @@ class SqliteLibraryTest {
         public static void main(String[] folder) {
             try {
                 SqliteLibrary.load(Path.of(folder[0]));
-                System.err.println("loaded from " + System.getProperty("org.sqlite.lib.path"));
+                System.err.println("loaded from " + System.getProperty("org.sqlite.tmpdir"));
             } catch (KontorException e) {
                 System.err.println(e.code() + " " + e.getMessage());
             }
