@@ -1,11 +1,11 @@
 package kontor.node.cli;
 
-import kontor.kernel.model.Json;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import kontor.kernel.model.Json;
 import kontor.node.access.Caller;
 import kontor.node.access.Caller.Answer;
 import kontor.node.change.Operator;

@@ -1,7 +1,10 @@
 package kontor.kernel.run;
 
 import java.time.Duration;
+import java.util.Set;
 import kontor.kernel.guard.Thrown;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.UnreadableRows;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,9 @@ public final class BodyWatch {
     private static final int RECORD_LOOKS = 20;
 
     private static final String BODY = "kontor.kernel.run.AttemptBody";
-    private static final String JSON = "kontor.kernel.model.Json";
+
+    /** The classes that make records of JSON and JSON of records. */
+    private static final Set<String> JSON = Set.of(Json.class.getName(), UnreadableRows.class.getName());
 
     private final @Nullable Duration limit;
     private final String host;
@@ -82,7 +87,7 @@ public final class BodyWatch {
     private static boolean isInRecord(StackTraceElement[] stack) {
         var inAuthors = false;
         for (var frame : stack) {
-            if (frame.getClassName().equals(JSON)) {
+            if (JSON.contains(frame.getClassName())) {
                 return inAuthors;
             }
             inAuthors |= Thrown.isAuthors(frame);
