@@ -16,6 +16,7 @@ import kontor.kernel.model.ReleaseContext;
 import kontor.node.Businesses;
 import kontor.node.change.Choir;
 import kontor.sdk.Business;
+import kontor.store.embedded.DataFolder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -139,6 +140,9 @@ class OwnVersionsTest {
 
     @Test
     void eachReleaseHasTheNativeLibraryOfItsOwnSqlite() throws Exception {
+        // Drivers unpack into the data folder of this process's first node, which another test may have deleted.
+        DataFolder.loadSqlite(folder);
+        System.clearProperty("org.sqlite.tmpdir");
         var nodes = ask(load(business), "sqlite");
         var first = with(SQLITE);
         var second = with(SQLITE, GSON);
