@@ -1,0 +1,53 @@
+package kontor.store.place;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.spi.StoreOptions;
+import org.jspecify.annotations.Nullable;
+
+/** Opens places by their addresses. Opening checks the address and the settings (KON-1001), and does not touch the place. */
+public final class Places {
+    /** Matches the beginning of a URL, and text that a shell would have expanded. */
+    private static final Pattern NO_FOLDER = Pattern.compile("[a-zA-Z]\\w+:/|~|\\$");
+
+    private Places() {}
+
+    /** Returns the place that {@code backup.to} names, if it names one. */
+    public static Optional<Place> ofBackup(StoreOptions source) {
+        var address = source.text("backup.to");
+        return address.isBlank() ? Optional.empty() : Optional.of(open(address, source));
+    }
+
+    /** Returns the place at an address. */
+    public static Place open(String address, StoreOptions source) {
+        var text = address.strip();
+        if (text.isEmpty() || NO_FOLDER.matcher(text).lookingAt()) {
+            throw invalid(text);
+        }
+        try {
+            return folder(Path.of(text));
+        } catch (InvalidPathException e) {
+            throw invalid(text);
+        }
+    }
+
+    /** Returns the place in a folder, which its first write creates. */
+    public static Place folder(Path folder) {
+        return new FolderPlace(folder);
+    }
+
+    static KontorException invalid(String address) {
+        return new KontorException(
+                Code.INVALID_CONFIGURATION,
+                "the place of a backup is '" + address.replaceFirst("//.*@", "//…@")
+                        + "'; expected the path of a folder, such as /backups/kontor");
+    }
+
+    static KontorException away(String address, String problem, @Nullable Throwable cause) {
+        return new KontorException(Code.PLACE_AWAY, address + " cannot be used: " + problem, cause);
+    }
+}
