@@ -31,6 +31,14 @@
       <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
     </dependency>
     <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-testkit</artifactId>
       <scope>test</scope>

@@ -377,8 +377,8 @@ public final class ConfigSource implements StoreOptions {
     }
 
     /** Returns an environment variable, or null if it is unset or blank. */
-    @Nullable
-    String variable(String variable) {
+    @Override
+    public @Nullable String variable(String variable) {
         var value = variable.isEmpty() ? null : environment.get(variable);
         if (value == null || value.isBlank()) {
             return null;

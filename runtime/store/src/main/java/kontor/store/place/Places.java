@@ -2,6 +2,7 @@ package kontor.store.place;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
@@ -14,6 +15,8 @@ public final class Places {
     /** Matches the beginning of a URL, and text that a shell would have expanded. */
     private static final Pattern NO_FOLDER = Pattern.compile("[a-zA-Z]\\w+:/|~|\\$");
 
+    private static final Pattern S3 = Pattern.compile("s3://([a-zA-Z0-9][\\w.-]*)(?:/([^?#]*?))?/*");
+
     private Places() {}
 
     /** Returns the place that {@code backup.to} names, if it names one. */
@@ -25,6 +28,13 @@ public final class Places {
     /** Returns the place at an address. */
     public static Place open(String address, StoreOptions source) {
         var text = address.strip();
+        var s3 = S3.matcher(text);
+        if (s3.matches()) {
+            var path = Objects.requireNonNullElse(s3.group(2), "");
+            if (path.isEmpty() || Names.isValid(path)) {
+                return S3Place.of(s3.group(1), path, S3Settings.read(source));
+            }
+        }
         if (text.isEmpty() || NO_FOLDER.matcher(text).lookingAt()) {
             throw invalid(text);
         }
@@ -40,11 +50,15 @@ public final class Places {
         return new FolderPlace(folder);
     }
 
-    static KontorException invalid(String address) {
+    private static KontorException invalid(String address) {
         return new KontorException(
                 Code.INVALID_CONFIGURATION,
-                "the place of a backup is '" + address.replaceFirst("//.*@", "//…@")
-                        + "'; expected the path of a folder, such as /backups/kontor");
+                "the place of a backup is '" + withoutSecrets(address)
+                        + "'; expected the path of a folder, such as /backups/kontor, or s3://BUCKET/PATH with letters, digits, - and _");
+    }
+
+    static String withoutSecrets(String url) {
+        return url.replaceFirst("^(\\w+://)?[^/]*:.*@", "$1…@").replaceFirst("\\?.*", "?…");
     }
 
     static KontorException away(String address, String problem, @Nullable Throwable cause) {

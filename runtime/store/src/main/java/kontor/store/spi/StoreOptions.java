@@ -29,4 +29,9 @@ public interface StoreOptions {
     /** Returns a secret from its variable or from the file that a key names, or null if neither is set. */
     @Nullable
     String secret(String fileKey);
+
+    /** Returns an environment variable that belongs to no key, or null if it is unset or blank. */
+    default @Nullable String variable(String variable) {
+        return null;
+    }
 }

@@ -1,0 +1,119 @@
+package kontor.store.place;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.spi.StoreOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of {@code backup.s3}. The variables of AWS fill those that are empty: they may be set for the business's own use.
+ *
+ * @param endpoint null for Amazon's
+ * @param pathStyle whether the bucket is named in the path of a request, and not in its host
+ * @param accessKey null for the role of the machine
+ */
+record S3Settings(
+        @Nullable URI endpoint,
+        String region,
+        boolean pathStyle,
+        @Nullable AccessKey accessKey,
+        Duration timeout) {
+    /** The region of servers that have none. */
+    private static final String USUAL_REGION = "us-east-1";
+
+    enum Addressing {
+        AUTO,
+        PATH,
+        HOST
+    }
+
+    record AccessKey(String id, String secret, @Nullable String sessionToken) {
+        @Override
+        public String toString() {
+            return id;
+        }
+    }
+
+    static S3Settings read(StoreOptions source) {
+        var endpoint =
+                endpoint(first(source, source.text("backup.s3.endpoint"), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
+        var region = first(source, source.text("backup.s3.region"), "AWS_REGION", "AWS_DEFAULT_REGION");
+        var addressing = source.choice("backup.s3.addressing", Addressing.class);
+        var timeout = source.duration("backup.s3.timeout");
+        if (timeout.toMillis() < 1 || timeout.toHours() > 0) {
+            throw invalid(
+                    "backup.s3.timeout is " + timeout.toMillis() + " ms; expected more than 0 and less than an hour");
+        }
+        if (region != null && !region.matches("[a-zA-Z0-9-]+")) {
+            throw invalid("backup.s3.region or AWS_REGION is '" + region + "'; expected a name such as eu-central-1");
+        }
+        return new S3Settings(
+                endpoint,
+                Objects.requireNonNullElse(region, USUAL_REGION),
+                addressing == Addressing.AUTO ? endpoint != null : addressing == Addressing.PATH,
+                accessKey(source),
+                timeout);
+    }
+
+    private static @Nullable String first(StoreOptions source, String configured, String... variables) {
+        return configured.isBlank()
+                ? Stream.of(variables)
+                        .map(source::variable)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null)
+                : configured.strip();
+    }
+
+    private static @Nullable URI endpoint(@Nullable String text) {
+        if (text == null) {
+            return null;
+        }
+        try {
+            var url = new URI(text.replaceFirst("/+$", ""));
+            if (text.matches("https?://[^@?#]+") && url.getHost() != null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // Reported below.
+        }
+        throw invalid("backup.s3.endpoint or AWS_ENDPOINT_URL is '" + Places.withoutSecrets(text)
+                + "'; expected a URL without credentials, such as https://s3.example.com");
+    }
+
+    private static @Nullable AccessKey accessKey(StoreOptions source) {
+        var id = source.text("backup.s3.access-key").strip();
+        var secret = source.secret("backup.s3.secret-key-file");
+        if (!id.isEmpty() || secret != null) {
+            if (id.isEmpty() || secret == null) {
+                throw invalid("only one of backup.s3.access-key and backup.s3.secret-key-file is set; expected both");
+            }
+            return new AccessKey(id, secret, null);
+        }
+        return source.flag("backup.s3.machine-role") ? null : accessKeyOfAws(source);
+    }
+
+    private static AccessKey accessKeyOfAws(StoreOptions source) {
+        var id = source.variable("AWS_ACCESS_KEY_ID");
+        var secret = source.variable("AWS_SECRET_ACCESS_KEY");
+        if (id == null || secret == null) {
+            throw invalid("a backup in S3 needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
+                    + " backup.s3.access-key and backup.s3.secret-key-file, or backup.s3.machine-role = true");
+        }
+        return new AccessKey(id, secret, source.variable("AWS_SESSION_TOKEN"));
+    }
+
+    private static KontorException invalid(String problem) {
+        return new KontorException(Code.INVALID_CONFIGURATION, problem);
+    }
+
+    /** Names the server for a person. */
+    String server() {
+        return endpoint == null ? "Amazon S3 in " + region : endpoint.toString();
+    }
+}
