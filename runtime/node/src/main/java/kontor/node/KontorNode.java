@@ -100,7 +100,7 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
-        var store = PersonalStore.ofNode(OpenStore.withoutNouns(config, meters), config.personalKeys());
+        var store = OpenStore.ofNode(config, meters);
         var opened = new ArrayDeque<Runnable>(List.of(store::close));
         try {
             var keys = JournalKeyRing.keysOfNode(config, store);

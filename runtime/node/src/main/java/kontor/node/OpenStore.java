@@ -5,6 +5,9 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.KeyMirror;
+import kontor.store.personal.PersonalStore;
+import kontor.store.place.Places;
 
 /** Opens the configured store. */
 public final class OpenStore {
@@ -21,5 +24,17 @@ public final class OpenStore {
      */
     public static JournalStore withoutNouns(NodeConfig config, Meters meters) {
         return config.store().open(config.site(), List.of(), meters);
+    }
+
+    /** Opens the store of a node without nouns, with its persons' keys, which are mirrored if it has a backup. */
+    static PersonalStore ofNode(NodeConfig config, Meters meters) {
+        var mirror = Places.ofBackup(config.source())
+                .map(place -> new KeyMirror(config.personalKeys(), place))
+                .orElse(null);
+        var store = PersonalStore.ofNode(withoutNouns(config, meters), config.personalKeys(), mirror);
+        if (mirror != null) {
+            mirror.keepUp();
+        }
+        return store;
     }
 }

@@ -108,7 +108,7 @@ final class EmbeddedPersonalTest extends Guests {
     void aWriteThatArrivesAfterForgettingMakesNoNewKey() {
         try (var store = node(open())) {
             arrive(store, "a", "Ada", "attic");
-            var keys = new KeyCache(settings(), store.plain(), false, true);
+            var keys = new KeyCache(settings(), store.plain(), false, true, null);
             keys.forget(Ids.hash("person", "Guest", "late"));
 
             arrive(store, "late", "Latecomer", "cellar");
@@ -142,7 +142,7 @@ final class EmbeddedPersonalTest extends Guests {
         long seed = System.nanoTime();
         var random = new Random(seed);
         try (var store = node(open())) {
-            var keys = new KeyCache(settings(), store.plain(), false, true);
+            var keys = new KeyCache(settings(), store.plain(), false, true, null);
             var seals = new Seals(keys, keys.folder().id());
             for (int i = 0; i < 100; i++) {
                 var names = IntStream.rangeClosed(0, random.nextInt(3))

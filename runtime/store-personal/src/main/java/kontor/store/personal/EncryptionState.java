@@ -25,10 +25,10 @@ final class EncryptionState {
     private volatile @Nullable Seals seals;
     private volatile @Nullable Model model;
 
-    EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode) {
+    EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode, @Nullable KeyMirror mirror) {
         this.store = store;
         this.ofNode = ofNode;
-        this.keys = new KeyCache(settings, store.plain(), store.shared(), ofNode);
+        this.keys = new KeyCache(settings, store.plain(), store.shared(), ofNode, mirror);
         begin(false);
     }
 

@@ -36,6 +36,7 @@ final class KeyCache implements AutoCloseable {
     private final PersonalSettings settings;
     private final boolean clustered;
     private final boolean ofNode;
+    private final @Nullable KeyMirror mirror;
     private final PersonalRegistry registry;
     private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
@@ -56,7 +57,13 @@ final class KeyCache implements AutoCloseable {
     private @Nullable ScheduledExecutorService renewal;
 
     /** Reads the registry. Only a cache with {@code ofNode} changes anything. */
-    KeyCache(PersonalSettings settings, PlainJournal journal, boolean clustered, boolean ofNode) {
+    KeyCache(
+            PersonalSettings settings,
+            PlainJournal journal,
+            boolean clustered,
+            boolean ofNode,
+            @Nullable KeyMirror mirror) {
+        this.mirror = mirror;
         this.settings = settings;
         this.clustered = clustered;
         this.ofNode = ofNode;
@@ -96,7 +103,7 @@ final class KeyCache implements AutoCloseable {
     KeyFolder folder() {
         var open = folder;
         if (open == null) {
-            open = KeyFolder.open(settings, registry.folder(), ofNode);
+            open = KeyFolder.open(settings, registry.folder(), ofNode, mirror == null ? _ -> {} : mirror::expect);
             folder = open;
         }
         return open;
@@ -179,6 +186,9 @@ final class KeyCache implements AutoCloseable {
         recordForgotten(name);
         destroy(name);
         finishDestroying();
+        if (mirror != null) {
+            mirror.awaitForgetting(name);
+        }
         if (clustered) {
             Futures.await(
                     new CompletableFuture<Boolean>().completeOnTimeout(true, LEASE.toMillis(), TimeUnit.MILLISECONDS));
@@ -228,6 +238,9 @@ final class KeyCache implements AutoCloseable {
     public synchronized void close() {
         if (renewal != null) {
             renewal.shutdownNow();
+        }
+        if (mirror != null) {
+            mirror.close();
         }
         cache.clear();
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.files.FileLookup;
@@ -25,14 +26,11 @@ import org.jspecify.annotations.Nullable;
  * merely missing is never mistaken for that of a forgotten person. All calls block.
  */
 final class KeyFolder {
-    private static final String KEY = ".key";
-    private static final String TOMBSTONE = ".forgotten";
-    private static final String LINKS = ".messages";
-
     private final Path folder;
     private final String id;
     private final Aead wrapping;
     private final Mac index;
+    private final Consumer<KeyFile> creating;
     private final KeyFolderTrouble trouble = new KeyFolderTrouble();
 
     @FunctionalInterface
@@ -40,7 +38,8 @@ final class KeyFolder {
         T run() throws IOException, GeneralSecurityException;
     }
 
-    private KeyFolder(Path folder, RootKeys keys) throws GeneralSecurityException {
+    private KeyFolder(Path folder, RootKeys keys, Consumer<KeyFile> creating) throws GeneralSecurityException {
+        this.creating = creating;
         this.folder = folder;
         this.id = keys.id();
         this.wrapping = RootKeys.aead(keys.wrapping());
@@ -54,6 +53,12 @@ final class KeyFolder {
      * @param updates whether the folder may be encrypted with a new master key
      */
     static KeyFolder open(PersonalSettings settings, @Nullable String expected, boolean updates) {
+        return open(settings, expected, updates, _ -> {});
+    }
+
+    /** Opens a folder that announces each file before it creates it. */
+    static KeyFolder open(
+            PersonalSettings settings, @Nullable String expected, boolean updates, Consumer<KeyFile> creating) {
         if (settings.keys() == null) {
             throw new KontorException(
                     Code.KEY_FOLDER_UNUSABLE,
@@ -77,7 +82,7 @@ final class KeyFolder {
                 PrivateFiles.syncName(folder.resolve(RootKeys.FILE));
                 PrivateFiles.syncPath(folder);
             }
-            return new KeyFolder(folder, keys);
+            return new KeyFolder(folder, keys, creating);
         });
     }
 
@@ -110,11 +115,16 @@ final class KeyFolder {
     }
 
     Path file(String name) {
-        return file(name, KEY);
+        return file(KeyFile.key(name));
     }
 
-    private Path file(String name, String kind) {
-        return folder.resolve(name.substring(0, 2)).resolve(name + kind);
+    private Path file(KeyFile file) {
+        return folder.resolve(file.path());
+    }
+
+    private void create(KeyFile file, byte[] content) throws IOException {
+        creating.accept(file);
+        DurableFiles.create(file(file), content);
     }
 
     boolean has(String name) {
@@ -122,7 +132,7 @@ final class KeyFolder {
     }
 
     boolean isDestroyed(String name) {
-        return exists(file(name, TOMBSTONE));
+        return exists(file(KeyFile.tombstone(name)));
     }
 
     private boolean exists(Path file) {
@@ -165,8 +175,7 @@ final class KeyFolder {
                 DurableFiles.syncName(file(name));
             } else {
                 var key = KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM);
-                DurableFiles.create(
-                        file(name), TinkProtoKeysetFormat.serializeEncryptedKeyset(key, wrapping, bytes(name)));
+                create(KeyFile.key(name), TinkProtoKeysetFormat.serializeEncryptedKeyset(key, wrapping, bytes(name)));
             }
         });
         var key = find(name);
@@ -176,11 +185,26 @@ final class KeyFolder {
         return key;
     }
 
+    /** Adds a key from a backup, or returns false if it is not the intact key of this name. */
+    boolean adopt(String name, byte[] stored) {
+        try {
+            TinkProtoKeysetFormat.parseEncryptedKeyset(stored, wrapping, bytes(name));
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+        change(() -> create(KeyFile.key(name), stored));
+        // A node that uses the folder may have forgotten the person meanwhile.
+        if (isDestroyed(name)) {
+            destroy(name);
+        }
+        return true;
+    }
+
     /** Writes a tombstone, then wipes the key. Idempotent. */
     void destroy(String name) {
         change(() -> {
             if (!isDestroyed(name)) {
-                DurableFiles.create(file(name, TOMBSTONE), new byte[0]);
+                create(KeyFile.tombstone(name), new byte[0]);
             }
             DurableFiles.wipe(file(name));
         });
@@ -188,13 +212,13 @@ final class KeyFolder {
 
     /** Records that the key of a message is to be destroyed with that of a person. */
     void link(String person, String message) {
-        var link = file(person, LINKS).resolve(message);
+        var link = file(KeyFile.link(person, message));
         change(() -> {
             if (exists(link)) {
                 // The attempt that has created it may have failed to sync its name.
                 DurableFiles.syncName(link);
             } else {
-                DurableFiles.create(link, new byte[0]);
+                create(KeyFile.link(person, message), new byte[0]);
             }
             // The person may have no key yet, and so no folder above that of the links.
             PrivateFiles.syncName(folder.resolve(RootKeys.FILE));
@@ -203,7 +227,7 @@ final class KeyFolder {
 
     List<String> linked(String person) {
         return access(folder, () -> {
-            try (var files = Files.list(file(person, LINKS))) {
+            try (var files = Files.list(file(KeyFile.link(person, "")))) {
                 return files.map(link -> link.getFileName().toString())
                         .filter(Seals::isName)
                         .toList();

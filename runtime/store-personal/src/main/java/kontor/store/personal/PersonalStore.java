@@ -63,17 +63,23 @@ public final class PersonalStore extends ForwardingStore {
      * KON-3603 or KON-3608.
      */
     public static PersonalStore ofNode(JournalStore store, PersonalSettings settings) {
-        return wrap(store, settings, true);
+        return ofNode(store, settings, null);
+    }
+
+    /** Wraps the store of a node that keeps its keys in a backup. The wrapper closes the mirror. */
+    public static PersonalStore ofNode(JournalStore store, PersonalSettings settings, @Nullable KeyMirror mirror) {
+        return wrap(store, settings, true, mirror);
     }
 
     /** Wraps the store of a command. The wrapper records nothing, and opens the key folder only when it needs a key. */
     public static PersonalStore ofCommand(JournalStore store, PersonalSettings settings) {
-        return wrap(store, settings, false);
+        return wrap(store, settings, false, null);
     }
 
-    private static PersonalStore wrap(JournalStore store, PersonalSettings settings, boolean ofNode) {
+    private static PersonalStore wrap(
+            JournalStore store, PersonalSettings settings, boolean ofNode, @Nullable KeyMirror mirror) {
         try {
-            return new PersonalStore(store, new EncryptionState(store, settings, ofNode), false);
+            return new PersonalStore(store, new EncryptionState(store, settings, ofNode, mirror), false);
         } catch (RuntimeException e) {
             store.close();
             throw e;

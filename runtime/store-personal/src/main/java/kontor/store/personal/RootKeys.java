@@ -60,12 +60,21 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
         var file = folder.resolve(FILE);
         var stored = parse(file);
         var encrypted = stored.path("encrypted").asBoolean();
-        var secret = encrypted ? matchingMasterKey(stored, masterKeys, file) : null;
+        var secret = encrypted ? matchingMasterKey(stored, masterKeys, file.toString()) : null;
         var keys = of(stored, secret);
         if (updates && !masterKeys.isEmpty() && !masterKeys.getFirst().equals(secret)) {
             DurableFiles.replace(file, keys.bytes(masterKeys));
         }
         return keys;
+    }
+
+    /** Refuses (KON-3608) a copy of the file that is encrypted with none of these master keys. */
+    static void requireMasterKey(JsonNode stored, List<String> masterKeys, String file)
+            throws IOException, GeneralSecurityException {
+        register();
+        if (stored.path("encrypted").asBoolean()) {
+            matchingMasterKey(stored, masterKeys, file);
+        }
     }
 
     private static JsonNode parse(Path file) throws IOException {
@@ -82,7 +91,7 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
         MacConfig.register();
     }
 
-    private static String matchingMasterKey(JsonNode stored, List<String> masterKeys, Path file) throws IOException {
+    private static String matchingMasterKey(JsonNode stored, List<String> masterKeys, String file) throws IOException {
         for (var secret : masterKeys) {
             try {
                 of(stored, secret);

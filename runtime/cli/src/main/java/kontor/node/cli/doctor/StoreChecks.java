@@ -4,6 +4,7 @@ import static kontor.kernel.port.Futures.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import kontor.node.release.StoreInventory;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.KeyMirror;
 import kontor.store.personal.PersonalStore;
 import kontor.store.spi.Diagnosis;
 
@@ -76,15 +78,24 @@ final class StoreChecks {
     private List<Diagnosis> keysAndRules(PersonalStore store) {
         try {
             var folder = store.keyFolder();
-            return folder == null
-                    ? List.of(rules(store))
-                    : List.of(Diagnosis.ok("personal keys", folder.toString()), rules(store));
+            return folder == null ? List.of(rules(store)) : List.of(keys(folder), rules(store));
         } catch (KontorException e) {
             if (!Code.Area.PERSONAL_DATA.has(e.code())) {
                 throw e;
             }
             return List.of(Diagnosis.failed("personal keys", e.toString(), "see docs/personal-data.md"));
         }
+    }
+
+    private Diagnosis keys(Path folder) {
+        var isUnprotected = config.personal().masterKeys().isEmpty()
+                && !config.source().text("backup.to").isBlank();
+        return isUnprotected
+                ? Diagnosis.note(
+                        "personal keys",
+                        folder + ": " + KeyMirror.UNPROTECTED,
+                        "set KONTOR_PERSONAL_MASTER_KEY (openssl rand -hex 32), and keep it outside the backup")
+                : Diagnosis.ok("personal keys", folder.toString());
     }
 
     private Diagnosis rules(JournalStore store) {
