@@ -43,3 +43,19 @@ tests:
         expr: count by (alertname, connector) (ALERTS{alertstate="firing"})
         exp_samples: [{ labels: '{alertname="KontorConnectorRefusing", connector="slack"}', value: 1 }]
       - { eval_time: 45m, expr: ALERTS }
+
+  - name: a backup whose place is away for ten minutes, and one that fails once
+    interval: 1m
+    input_series:
+      - { series: 'kontor_store_backup_lag_seconds{instance="a"}', values: 1x10 60+60x9 1x10 }
+      - { series: 'kontor_store_backup_failing{instance="a"}', values: 0x10 1x9 0x10 }
+      - { series: 'kontor_store_backup_lag_seconds{instance="b"}', values: 1x14 5 1x15 }
+      - { series: 'kontor_store_backup_failing{instance="b"}', values: 0x14 1 0x15 }
+    promql_expr_test:
+      - { eval_time: 9m, expr: ALERTS }
+      - eval_time: 16m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - { labels: '{alertname="KontorBackupBehind", instance="a"}', value: 1 }
+          - { labels: '{alertname="KontorBackupFailing", instance="a"}', value: 1 }
+      - { eval_time: 25m, expr: ALERTS }

@@ -124,6 +124,22 @@ groups:
           summary: "{{ $value | humanize1024 }}B of writes of {{ $labels.instance }} wait"
           description: "At 64 MiB writes are refused. The disk is too slow for the load."
 
+      - alert: KontorBackupBehind
+        expr: kontor_store_backup_lag_seconds > 60
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "The backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} behind"
+          description: "The loss of its disk would lose these writes. ./kontor doctor and the log say why; the node catches up by itself."
+
+      - alert: KontorBackupFailing
+        expr: kontor_store_backup_failing == 1
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "The backup of {{ $labels.instance }} fails"
+          description: "./kontor doctor and the log (KON-3720, KON-3721) name the cause."
+
       - alert: KontorStoreSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(kontor_store_commit_seconds_bucket[5m]))) > 0.5
         for: 10m

@@ -9,6 +9,7 @@ const HOUR = 3600;
 const GAP = 3;
 const WATCHED = 50;
 const SHOWN = 20;
+const LATE_BACKUP = 60;
 
 /** Counts of runs by state: {failed: {count, more}, …}. */
 export async function runStates(rule, signal) {
@@ -36,6 +37,15 @@ async function totals(signal) {
   return { open: open(states), failed: counted(states.failed), queued, held, tasks };
 }
 
+/** The lag of the continuous backup and whether it needs attention; null on a node without one. */
+export function backupOf(now = {}) {
+  const lag = now.store_store_backup_lag_seconds;
+  if (lag === undefined) return null;
+  const behind = `${Math.round(lag).toLocaleString()} s`;
+  const trouble = now.store_store_backup_failing ? `The backup fails, and is ${behind} behind.` : lag > LATE_BACKUP ? `The backup is ${behind} behind.` : null;
+  return { behind, trouble };
+}
+
 /** The metrics of the last hour; requests only new samples. */
 function useMetrics() {
   const kept = useRef({ times: [], series: {} });
@@ -51,6 +61,7 @@ function useMetrics() {
     const late = (values = []) => (from < 0 ? [] : values.slice(from));
     kept.current = {
       every: news.every,
+      backup: backupOf(news.now),
       times: [...late(times), ...news.times],
       series: Object.fromEntries(Object.keys({ ...series, ...news.series }).map((name) => [name, [...late(series[name]), ...(news.series[name] || [])]])),
     };
@@ -145,6 +156,7 @@ export function Overview() {
     Page,
     { title: "Overview" },
     h(Failure, { error: error || unseen }),
+    over?.backup?.trouble ? h("p", { class: "failure", role: "alert" }, `${over.backup.trouble} ./kontor doctor and the log say why.`) : null,
     latest && !shown.length
       ? h("p", { class: "card" }, "Nothing has happened here yet. ", h("a", { href: "#/events?send" }, "Send an event"), " to start the rules that listen to it, or ", h("a", { href: "#/rules" }, "look at the rules"), " first.")
       : null,
@@ -158,6 +170,7 @@ export function Overview() {
       h(Tile, { title: "failed runs", value: data?.failed, href: "#/runs?state=failed" }),
       h(Tile, { title: "deliveries held", value: data?.held, href: "#/deliveries?state=held" }),
       h(Tile, { title: "tasks to decide", value: data?.tasks, href: "#/tasks" }),
+      over?.backup ? h(Tile, { title: "backup behind", value: over.backup.behind, href: "#/node" }) : null,
     ),
     over
       ? h(

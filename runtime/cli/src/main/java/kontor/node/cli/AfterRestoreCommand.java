@@ -30,6 +30,7 @@ final class AfterRestoreCommand extends BaseCommand {
             throw usage("there is no store in " + config.data().toAbsolutePath()
                     + "; name the restored folder with --data");
         }
+        config.store().continuousBackup().ifPresent(backup -> backup.declareRestore(config.data()));
         try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
             new Timelines(
                             store,

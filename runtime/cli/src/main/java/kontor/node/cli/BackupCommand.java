@@ -2,37 +2,96 @@ package kontor.node.cli;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TimeFormat;
+import kontor.node.config.NodeConfig;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Copies the data folder's store. */
+/** Copies the data folder's store, or rehearses a restore of its continuous backup. */
 @Command(
         name = "backup",
         description = {
             "Write a consistent snapshot of the store to a new file, whether or not the node is running.",
             "",
             "Run it on the machine that has the data folder. The copy is verified, and appears complete or not at all. To"
-                    + " restore, put it into an empty folder as kontor.db and start a node there."
+                    + " restore, put it into an empty folder as kontor.db and start a node there.",
+            "",
+            "With --verify, rehearse a restore of the continuous backup in the temporary folder, and read all its older pieces."
+                    + " Exits with 1 on a fault."
         },
-        footer = {"", "Example: ./kontor backup /backups/kontor-$(date +%%F).db"})
+        footer = {
+            "",
+            "Examples:",
+            "  ./kontor backup /backups/kontor-$(date +%%F).db",
+            "  ./kontor backup --verify --conf production.conf"
+        })
 final class BackupCommand extends BaseCommand {
     private static final int KIB = 1024;
 
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The file to create; it must not exist.")
-    private Path file = Path.of("");
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to create; it must not exist. With --verify: the same as --from.")
+    private @Nullable String target;
 
-    @Option(names = "--json", description = "Print a JSON object with file and bytes.")
+    @Option(names = "--verify", description = "Check the continuous backup instead.")
+    private boolean verify;
+
+    @Option(names = "--from", paramLabel = "PLACE", description = "The backup to verify. By default backup.to.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--json",
+            description =
+                    "Print a JSON object with file and bytes; with --verify: intact, moment, entities and problems.")
     private boolean json;
 
     @Override
     int execute() {
-        var config = folder.config();
+        if (verify) {
+            return rehearse(folder.config());
+        }
+        if (target == null || from != null) {
+            throw usage(from != null ? "--from needs --verify" : "Missing required parameter: 'FILE'; or --verify");
+        }
+        return copy(folder.config(), Path.of(target));
+    }
+
+    private int rehearse(NodeConfig config) {
+        var place =
+                Restoration.place(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
+        var result = ScratchFolder.use(config, scratch -> new Restoration(config, place, scratch, err()).rehearse());
+        var problems = result.problems();
+        var moment = result.restored().moment();
+        if (json) {
+            out().println(Json.text(Json.object()
+                    .put("intact", problems.isEmpty())
+                    .put("moment", moment.toString())
+                    .put("entities", result.entities())
+                    .set("problems", Json.of(problems))));
+        } else if (problems.isEmpty()) {
+            out().println("the backup restores to " + moment + " (" + TimeFormat.relative(moment, Instant.now()) + "); "
+                    + result.verdict());
+        } else {
+            problems.forEach(problem -> out().println(Code.BACKUP_DAMAGED + " " + Text.plain(problem)));
+            out().println("the last moment that can be reached is " + moment);
+        }
+        result.remarks().forEach(remark -> err().println(Text.plain(remark)));
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private int copy(NodeConfig config, Path file) {
         long bytes = config.store().backup(config.site(), file);
         var made = file.toAbsolutePath().normalize().toString();
         out().println(

@@ -42,6 +42,7 @@ public final class Commands {
                 new ImportCommand(),
                 new KeysCommand(),
                 new BackupCommand(),
+                new RestoreCommand(),
                 new AfterRestoreCommand(),
                 new RebuildCommand(),
                 new SchemaCommand(),

@@ -200,6 +200,7 @@ public record NodeConfig(
         var store = StoreSection.read(source, environment);
         var connectors = ConnectorSettings.read(source, environment);
         var personal = PersonalSection.read(source);
+        var _ = BackupSection.read(source);
         var remarks = Variables.unread(Declaration.OF_NODE, source);
         if (file != null) {
             remarks.addAll(file.remarks());
@@ -258,7 +259,7 @@ public record NodeConfig(
 
     /** Returns the settings with which the {@link #store} is opened. */
     public StoreSite site() {
-        return new StoreSite(data, node.shards(), acceptLoss);
+        return new StoreSite(data, node.shards(), acceptLoss, BackupSection.read(source));
     }
 
     /** Returns the settings of Cassandra, or null for any other store. */

@@ -26,9 +26,6 @@ import kontor.store.files.PrivateFiles;
 
 /** Copies a store from outside its node, whether or not that node is running. */
 public final class Backups {
-    /** The entry of a copy that says when it was made. */
-    static final String COPIED = "copied";
-
     private static final String READ_ONLY = "1";
     private static final String BUSY_TIMEOUT_MILLIS = "10000";
 
@@ -116,7 +113,7 @@ public final class Backups {
             try (var copy = new SqlConnection(DriverManager.getConnection("jdbc:sqlite:" + part))) {
                 copy.exec("BEGIN");
                 log.replayInto(copy);
-                SqliteSchema.putMeta(copy, COPIED, Instant.now().toString());
+                SqliteSchema.putMeta(copy, SqliteSchema.COPIED, Instant.now().toString());
                 copy.exec("COMMIT");
             }
             PrivateFiles.sync(part);

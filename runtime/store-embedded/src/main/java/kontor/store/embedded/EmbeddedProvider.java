@@ -5,12 +5,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.backup.BackupPlan;
+import kontor.store.embedded.backup.EmbeddedBackup;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.ContinuousBackup;
 import kontor.store.spi.Diagnosis;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
@@ -48,13 +53,19 @@ public record EmbeddedProvider() implements StoreProvider, ConfiguredStore {
     @Override
     public JournalStore open(StoreSite site, Collection<NounModel> nouns, Meters meters) {
         var settings = site.acceptLoss() ? Settings.standard().acceptingLoss() : Settings.standard();
-        return EmbeddedStore.open(site.data(), nouns, site.shards(), settings, meters);
+        return open(site, nouns, settings, meters, true);
+    }
+
+    private static JournalStore open(
+            StoreSite site, Collection<NounModel> nouns, Settings settings, Meters meters, boolean ships) {
+        var plan = site.backup() == null ? null : BackupPlan.of(site.backup(), ships);
+        return EmbeddedStore.open(site.data(), nouns, site.shards(), settings, meters, UnaryOperator.identity(), plan);
     }
 
     // Accepting a loss would hide it.
     @Override
     public JournalStore asItIs(StoreSite site) {
-        return EmbeddedStore.open(site.data(), List.of(), site.shards(), Settings.standard());
+        return open(site, List.of(), Settings.standard(), Meters.NONE, false);
     }
 
     // The store belongs to one process, and opening it writes to it.
@@ -75,6 +86,11 @@ public record EmbeddedProvider() implements StoreProvider, ConfiguredStore {
     @Override
     public long backup(StoreSite site, Path file) {
         return Backups.copy(site.data(), file);
+    }
+
+    @Override
+    public Optional<ContinuousBackup> continuousBackup() {
+        return Optional.of(new EmbeddedBackup());
     }
 
     @Override

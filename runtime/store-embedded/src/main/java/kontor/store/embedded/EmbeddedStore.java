@@ -18,6 +18,10 @@ import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.embedded.backup.BackupPlan;
+import kontor.store.embedded.backup.Recorder;
+import kontor.store.embedded.backup.Shipping;
+import kontor.store.embedded.log.ChangeListener;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.WriteQueue;
@@ -29,12 +33,14 @@ import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.search.EmbeddingIndex;
 import kontor.store.embedded.sqlite.EmbeddedMetrics;
+import kontor.store.embedded.sqlite.LoggedStatements;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
 import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.table.TableLag;
 import kontor.store.embedded.table.WriterTables;
+import kontor.store.files.FileLookup;
 import kontor.store.spi.Documents;
 import kontor.store.spi.NodeStore;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +51,8 @@ import org.slf4j.LoggerFactory;
  * The store of one node: a log and a SQLite database in a folder. All pending writes become one log entry with one fsync. The tables are
  * committed later, and reads run in parallel.
  *
- * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}.
+ * <p>The folder holds {@code kontor.db} (with {@code kontor.db-log} and {@code kontor.db-wal} while the node runs) and {@code lock}, and
+ * {@code spool} if it has a continuous backup.
  */
 public final class EmbeddedStore extends NodeStore {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
@@ -65,6 +72,9 @@ public final class EmbeddedStore extends NodeStore {
     /** Makes one backup at a time. */
     private final ExecutorService backups;
 
+    private final @Nullable Recorder recorder;
+    private final @Nullable Shipping shipping;
+
     private final Documents documents;
     private final Backend backend;
 
@@ -77,7 +87,8 @@ public final class EmbeddedStore extends NodeStore {
             NounCatalog nouns,
             int shards,
             Settings settings,
-            Meters meters)
+            Meters meters,
+            @Nullable Recorder recorder)
             throws SQLException {
         var file = file(folder);
         var queue = new WriteQueue(settings.queueBytes());
@@ -89,7 +100,10 @@ public final class EmbeddedStore extends NodeStore {
         this.listReaders = readers;
         this.embeddings = new EmbeddingIndex(readers, settings, metrics);
         var tables = new WriterTables(db, shards, lag, embeddings::changed);
-        this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics);
+        var listener = recorder == null ? ChangeListener.NONE : recorder;
+        this.writer = new LogWriter(tables, log, wal, Sqlite.checkpointer(file), queue, settings, metrics, listener);
+        this.recorder = recorder;
+        this.shipping = recorder == null || !recorder.ships() ? null : new Shipping(recorder);
         this.folder = folder;
         this.backups = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("kontor-store-house").factory());
@@ -112,6 +126,8 @@ public final class EmbeddedStore extends NodeStore {
         this.embeddings = same.embeddings;
         this.folder = same.folder;
         this.backups = same.backups;
+        this.recorder = same.recorder;
+        this.shipping = same.shipping;
         this.documents = same.documents;
         this.backend = ports();
     }
@@ -150,12 +166,27 @@ public final class EmbeddedStore extends NodeStore {
             Settings settings,
             Meters meters,
             UnaryOperator<FileChannel> disk) {
+        return open(folder, models, shards, settings, meters, disk, null);
+    }
+
+    /** Opens the store with a continuous backup, if there is a plan. Also refused with KON-3721 and KON-3726. */
+    static EmbeddedStore open(
+            Path folder,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            Meters meters,
+            UnaryOperator<FileChannel> disk,
+            @Nullable BackupPlan plan) {
         var lock = FolderLock.take(folder);
         var file = file(folder);
         try {
+            StoreStartup.refuseUnfinishedRestore(folder);
+            var isNew = !FileLookup.exists(file);
             SqliteLibrary.load(folder);
             StoreStartup.check(file, settings);
-            return openLocked(lock, folder, models, shards, settings, meters, disk)
+            return openLocked(lock, folder, models, shards, settings, meters, disk, plan)
+                    .backedUp(isNew)
                     .filled();
         } catch (IOException | SQLException e) {
             release(lock);
@@ -182,19 +213,48 @@ public final class EmbeddedStore extends NodeStore {
             int shards,
             Settings settings,
             Meters meters,
-            UnaryOperator<FileChannel> disk)
+            UnaryOperator<FileChannel> disk,
+            @Nullable BackupPlan plan)
             throws SQLException, IOException {
         var file = file(folder);
         var db = Sqlite.writer(file, settings);
         WalGuard wal = null;
+        LogFile log = null;
+        Recorder recorder = null;
         try {
             wal = WalGuard.of(file);
-            var nouns = StoreStartup.prepare(db, wal, file, models, shards, settings);
-            var log = StoreStartup.beginLog(db, wal, file, disk);
-            return new EmbeddedStore(lock, folder, log, wal, db, nouns, shards, settings, meters);
+            recorder = plan == null ? null : new Recorder(db, file, plan);
+            var migrated = new LoggedStatements();
+            var nouns = StoreStartup.prepare(db, wal, file, models, shards, settings, migrated);
+            if (recorder != null) {
+                recorder.recovered(db);
+            }
+            log = StoreStartup.beginLog(db, wal, file, disk);
+            if (recorder != null) {
+                recorder.begin(db, migrated);
+            }
+            return new EmbeddedStore(lock, folder, log, wal, db, nouns, shards, settings, meters, recorder);
         } catch (SQLException | IOException | RuntimeException e) {
-            try (var _ = wal) {
+            try (var _ = wal;
+                    var _ = log;
+                    var _ = recorder) {
                 db.close();
+            }
+            throw e;
+        }
+    }
+
+    private EmbeddedStore backedUp(boolean isNew) throws IOException {
+        try {
+            if (shipping != null) {
+                shipping.start();
+            }
+            return this;
+        } catch (KontorException e) {
+            close();
+            // The refusal advises a restore, which needs an empty folder.
+            if (isNew && recorder != null) {
+                recorder.deleteStore();
             }
             throw e;
         }
@@ -233,7 +293,7 @@ public final class EmbeddedStore extends NodeStore {
 
     @Override
     public CompletionStage<String> copiedAt() {
-        return readers.read(db -> SqliteSchema.getMeta(db, Backups.COPIED));
+        return readers.read(db -> SqliteSchema.getMeta(db, SqliteSchema.COPIED));
     }
 
     @Override
@@ -260,18 +320,26 @@ public final class EmbeddedStore extends NodeStore {
     @Override
     public Map<String, Double> figures() {
         var queue = writer.queue();
-        return metrics.snapshot(
+        var figures = metrics.snapshot(
                 queue.depth(),
                 queue.bytes(),
                 readers.waiting() + (forPeople == null ? 0 : forPeople.listReaders.waiting()),
                 writer.isCheckpointing());
+        if (shipping != null) {
+            shipping.addTo(figures);
+        }
+        return figures;
     }
 
     /** Finishes the pending writes, checkpoints everything into the database file, and releases the folder. */
     @Override
     public void close() {
-        try {
+        try (var _ = recorder;
+                var _ = shipping) {
             backups.shutdownNow();
+            if (shipping != null) {
+                shipping.stopUpkeep();
+            }
             if (forPeople != null) {
                 forPeople.listReaders.close();
             }

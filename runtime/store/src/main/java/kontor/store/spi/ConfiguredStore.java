@@ -59,6 +59,11 @@ public interface ConfiguredStore {
                 Code.BACKUP_FAILED, place() + " is not copied into a file; back it up with the tools of its database");
     }
 
+    /** Returns the reader of the backup that {@link #open} writes to {@link StoreSite#backup}, if this kind of store writes one. */
+    default Optional<ContinuousBackup> continuousBackup() {
+        return Optional.empty();
+    }
+
     /** Runs the store's own checks for {@code ./kontor doctor}, while it is open {@link #asItIs}. */
     default List<Diagnosis> examine(StoreSite site) {
         return List.of();

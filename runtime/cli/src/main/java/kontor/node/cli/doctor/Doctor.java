@@ -64,6 +64,9 @@ public final class Doctor {
         } else {
             checks.addAll(new StoreChecks(config, candidate, progress).examine());
         }
+        if (config.site().backup() != null) {
+            config.store().continuousBackup().ifPresent(backup -> checks.add(backup.examine(config.site())));
+        }
         checks.add(PortCheck.of(config.http()));
         return checks;
     }

@@ -119,7 +119,7 @@ public final class TimeFormat {
             }
         }
 
-        private static Duration duration(long number, String unit) {
+        static Duration duration(long number, String unit) {
             return switch (unit) {
                 case "s" -> Duration.ofSeconds(number);
                 case "m" -> Duration.ofMinutes(number);

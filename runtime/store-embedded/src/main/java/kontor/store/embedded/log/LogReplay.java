@@ -55,8 +55,27 @@ public final class LogReplay {
         SqliteSchema.putMeta(db, SEQUENCE, Long.toString(sequence));
     }
 
+    /** Returns the id of the tables' log; empty if they are complete without one. */
+    public static String id(SqlConnection db) throws SQLException {
+        return SqliteSchema.getMeta(db, ID);
+    }
+
+    /** Returns the sequence number of the last entry that the tables contain. */
+    public static long sequence(SqlConnection db) throws SQLException {
+        var sequence = SqliteSchema.getMeta(db, SEQUENCE);
+        return sequence.isEmpty() ? 0 : Long.parseLong(sequence);
+    }
+
+    /** Returns the entry that a replay takes for a sequence number, if the file has one. */
+    public LogFile.@Nullable Entry entry(long log, long sequence) {
+        return LogFile.entries(content).stream()
+                .filter(entry -> entry.log() == log && entry.sequence() == sequence)
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Records that the tables are complete without a log. */
-    static void detach(SqlConnection db) throws SQLException {
+    public static void detach(SqlConnection db) throws SQLException {
         SqliteSchema.putMeta(db, ID, "");
     }
 

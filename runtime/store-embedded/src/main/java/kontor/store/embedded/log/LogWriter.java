@@ -43,6 +43,7 @@ public final class LogWriter {
     private final TableTransaction transaction;
     private final WalCheckpointer checkpointer;
     private final EmbeddedMetrics metrics;
+    private final ChangeListener listener;
     private final Thread thread;
     private final FullDisk disk = new FullDisk();
     // The callbacks of completed writes must not delay the next batch.
@@ -60,7 +61,9 @@ public final class LogWriter {
             SqlConnection checkpointDb,
             WriteQueue queue,
             Settings settings,
-            EmbeddedMetrics metrics) {
+            EmbeddedMetrics metrics,
+            ChangeListener listener) {
+        this.listener = listener;
         this.db = tables.db;
         this.log = log;
         this.wal = wal;
@@ -70,7 +73,7 @@ public final class LogWriter {
         this.queue = queue;
         this.checkpointer =
                 new WalCheckpointer(db, checkpointDb, wal, settings.checkpointPages(), metrics, this::report);
-        this.transaction = new TableTransaction(tables, log, checkpointer, queue::isClosed);
+        this.transaction = new TableTransaction(tables, log, checkpointer, listener, queue::isClosed);
         this.thread = Thread.ofPlatform().name("kontor-store-writer").start(this::run);
     }
 
@@ -110,7 +113,8 @@ public final class LogWriter {
         return submit(new PendingWrite(changes, bytes, true, new CompletableFuture<>()));
     }
 
-    /** Commits a change directly to the tables, bypassing the log. This is for changes of the schema or of very many rows. */
+    /** Commits a change directly to the tables, bypassing the log. This is for changes of the schema or of very many rows. A backup
+     * receives what it does through {@link SqlConnection#update} and {@link SqlConnection#exec}. */
     public CompletionStage<Void> submitUnlogged(TableChange change) {
         return submit(new PendingWrite(List.of(change), 0, false, new CompletableFuture<>()));
     }
@@ -192,7 +196,7 @@ public final class LogWriter {
             statements = apply(batch, refusals);
         }
         if (!batch.stream().allMatch(PendingWrite::logged)) {
-            transaction.commitUnlogged();
+            transaction.commitUnlogged(statements);
             tablesCommitted();
         } else if (statements.size() > 0) {
             transaction.log(statements);
@@ -315,6 +319,7 @@ public final class LogWriter {
             checkpointer.close();
             if (isWriting() && !thread.isAlive()) {
                 log.delete();
+                listener.closing(db);
                 LogReplay.detach(db);
                 SqliteSchema.putClean(db, true);
                 checkpointer.giveUpWal();

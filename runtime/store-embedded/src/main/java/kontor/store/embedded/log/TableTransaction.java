@@ -31,6 +31,7 @@ final class TableTransaction {
     private final WriterTables tables;
     private final LogFile log;
     private final WalCheckpointer checkpointer;
+    private final ChangeListener listener;
     private final BooleanSupplier closing;
     private final List<ByteBuffer> entries = new ArrayList<>();
     private long bytes;
@@ -44,7 +45,13 @@ final class TableTransaction {
     private boolean rolledBack;
     private volatile @Nullable String blockedReason;
 
-    TableTransaction(WriterTables tables, LogFile log, WalCheckpointer checkpointer, BooleanSupplier closing) {
+    TableTransaction(
+            WriterTables tables,
+            LogFile log,
+            WalCheckpointer checkpointer,
+            ChangeListener listener,
+            BooleanSupplier closing) {
+        this.listener = listener;
         this.db = tables.db;
         this.tables = tables;
         this.log = log;
@@ -111,6 +118,7 @@ final class TableTransaction {
     void log(LoggedStatements statements) throws IOException {
         log.append(sequence + 1, statements.bytes());
         sequence++;
+        listener.durable(sequence, statements.bytes());
         entries.add(statements.bytes());
         bytes += statements.size();
         savepoint = tables.savepoint();
@@ -123,13 +131,15 @@ final class TableTransaction {
     }
 
     /** Also commits unlogged changes. They use up a sequence number, so that no later entry is ever replayed without them. */
-    void commitUnlogged() throws SQLException {
+    void commitUnlogged(LoggedStatements statements) throws SQLException {
         commit(sequence + 1);
+        listener.durable(sequence, statements.bytes());
     }
 
     private void commit(long reached) throws SQLException {
         open();
         LogReplay.putSequence(db, reached);
+        listener.committing(db);
         db.execPrepared("COMMIT");
         open = false;
         sequence = reached;

@@ -17,9 +17,11 @@ import kontor.store.embedded.Settings;
 import kontor.store.embedded.log.Corruption;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.log.LogReplay;
+import kontor.store.embedded.schema.BackupMark;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.DiskErrors;
+import kontor.store.embedded.sqlite.LoggedStatements;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.WalFile;
@@ -27,6 +29,7 @@ import kontor.store.embedded.sqlite.WalGuard;
 import kontor.store.embedded.sqlite.WalMarker;
 import kontor.store.files.FileLookup;
 import kontor.store.files.PrivateFiles;
+import kontor.store.spi.ContinuousBackup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +45,15 @@ public final class StoreStartup {
     private static final int ATTEMPTS = 3;
 
     private StoreStartup() {}
+
+    /** Refused with KON-3726 if a restore into the folder has not finished. */
+    public static void refuseUnfinishedRestore(Path folder) throws IOException {
+        if (FileLookup.exists(folder.resolve(ContinuousBackup.UNFINISHED))) {
+            throw new KontorException(
+                    Code.RESTORE_UNFINISHED,
+                    "a restore into " + folder.toAbsolutePath() + " was interrupted; run ./kontor restore again");
+        }
+    }
 
     /** Checks the files before SQLite opens them, because SQLite would silently drop invalid frames of the WAL. */
     public static void check(Path file, Settings settings) throws IOException {
@@ -125,9 +137,15 @@ public final class StoreStartup {
         }
     }
 
-    /** Checks and migrates the database and replays the log, once SQLite has opened the file. */
+    /** Checks and migrates the database and replays the log, once SQLite has opened the file. The migrations go to {@code migrated}. */
     public static NounCatalog prepare(
-            SqlConnection db, WalGuard wal, Path file, Collection<NounModel> models, int shards, Settings settings)
+            SqlConnection db,
+            WalGuard wal,
+            Path file,
+            Collection<NounModel> models,
+            int shards,
+            Settings settings,
+            LoggedStatements migrated)
             throws SQLException, IOException {
         Sqlite.spillNextTo(file, db);
         checkIntegrity(db, file, settings);
@@ -137,10 +155,15 @@ public final class StoreStartup {
         wal.truncate(db);
         db.exec("BEGIN IMMEDIATE");
         WalMarker.writeNext(db);
+        db.recordInto(migrated);
         SqliteSchema.prepare(db, shards, file.toString());
+        db.recordInto(null);
         new LogReplay(file).recover(db, settings);
         SqliteSchema.putClean(db, false);
+        BackupMark.breakOff(db);
+        db.recordInto(migrated);
         var nouns = NounCatalog.prepare(db, models);
+        db.recordInto(null);
         db.exec("COMMIT");
         return nouns;
     }

@@ -13,6 +13,8 @@ public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
     /** The version of the tables' format. A store in a newer format is not opened. */
     static final int FORMAT = 7;
+    /** The entry of a copy that says when it was made. */
+    public static final String COPIED = "copied";
     /** How many positions one row of {@code k_block} covers. */
     public static final int BLOCK_SIZE = 4096;
     /** The number of versions between two rows of {@code k_mark}, the sparse index of an entity's history. */

@@ -66,8 +66,9 @@ public final class LoggedStatements {
         return buffer.slice(0, size());
     }
 
-    /** Executes the statements of an entry. */
-    public static void replay(ByteBuffer entry, SqlConnection db) throws SQLException {
+    /** Executes the statements of an entry. Returns whether each with parameters has changed rows, as it did when it was recorded. */
+    public static boolean replay(ByteBuffer entry, SqlConnection db) throws SQLException {
+        var isFaithful = true;
         var in = entry.duplicate();
         var texts = new ArrayList<String>();
         while (in.hasRemaining()) {
@@ -79,8 +80,15 @@ public final class LoggedStatements {
             for (int i = 0; i < values.length; i++) {
                 values[i] = value(in);
             }
-            db.update(number < 0 ? texts.getLast() : texts.get(number), values);
+            var sql = number < 0 ? texts.getLast() : texts.get(number);
+            // The driver takes some changes of the schema for queries.
+            if (values.length == 0) {
+                db.exec(sql);
+            } else {
+                isFaithful &= db.update(sql, values) > 0;
+            }
         }
+        return isFaithful;
     }
 
     private static @Nullable Object value(ByteBuffer in) {

@@ -105,7 +105,7 @@ public final class SqlConnection implements AutoCloseable {
         return changed;
     }
 
-    /** Makes {@link #update} record its statements, until this is called with null. */
+    /** Makes {@link #update} and {@link #exec} record their statements, until this is called with null. */
     public void recordInto(@Nullable LoggedStatements into) {
         recording = into;
     }
@@ -201,6 +201,9 @@ public final class SqlConnection implements AutoCloseable {
     public void exec(String sql) throws SQLException {
         try (var statement = connection.createStatement()) {
             statement.execute(sql);
+        }
+        if (recording != null) {
+            recording.add(sql, new Object[0]);
         }
     }
 

@@ -76,6 +76,23 @@ public final class Sqlite {
         return configured(open(file, config()), FULL_FSYNC, "PRAGMA synchronous = FULL");
     }
 
+    /** Opens a read-only connection whose {@link SqlConnection#setDeadline} aborts a {@code VACUUM INTO}. The copy is not synced. */
+    public static SqlConnection copier(Path file) throws SQLException {
+        var db = configured(readOnly(file), "PRAGMA synchronous = OFF", SORT_IN_FILES);
+        db.enforceDeadline();
+        return db;
+    }
+
+    /** Opens a file that is thrown away if anything fails, and so needs no journal. The caller syncs it. */
+    public static SqlConnection builder(Path file) throws SQLException {
+        return configured(
+                open(file, config()),
+                "PRAGMA journal_mode = OFF",
+                "PRAGMA synchronous = OFF",
+                SORT_IN_FILES,
+                "PRAGMA cache_size = -" + Settings.standard().cacheBytes() / 1024);
+    }
+
     /** Opens a connection that cannot change the database file, not even by a checkpoint. */
     static SqlConnection readOnly(Path file) throws SQLException {
         var config = config();

@@ -1,0 +1,157 @@
+package kontor.node.cli;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import kontor.kernel.port.Meters;
+import kontor.node.Businesses;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
+import kontor.node.config.NodeConfig;
+import kontor.node.release.DeployedModel;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.KeyRestore;
+import kontor.store.personal.PersonalSettings;
+import kontor.store.personal.StoredNouns;
+import kontor.store.place.Place;
+import kontor.store.place.Places;
+import kontor.store.spi.ContinuousBackup;
+import kontor.store.spi.ContinuousBackup.Restored;
+import kontor.store.spi.StoreSite;
+import org.jspecify.annotations.Nullable;
+
+/** Restores a continuous backup into a working folder and verifies the result, for {@code restore} and for its rehearsal. */
+final class Restoration {
+    static final String NO_PLACE = "name the backup with --from PLACE, or set backup.to";
+
+    private final NodeConfig config;
+    private final ContinuousBackup backup;
+    private final Place place;
+    private final Path work;
+    private final Progress progress;
+
+    /**
+     * A restored store.
+     *
+     * @param problems the reasons why it must not be used
+     * @param remarks what its owner should know
+     */
+    record Result(Restored restored, long entities, List<String> problems, List<String> remarks) {
+        String verdict() {
+            return entities == 1
+                    ? "1 entity and its history are intact"
+                    : String.format(Locale.ROOT, "%,d entities and their histories are intact", entities);
+        }
+    }
+
+    /** Refused with KON-1001 if the configured store has no continuous backup. */
+    Restoration(NodeConfig config, Place place, Path work, PrintWriter err) {
+        this.config = config;
+        this.backup = backupOf(config);
+        this.place = place;
+        this.work = work;
+        this.progress = new Progress(err);
+    }
+
+    /** Returns the place that is named, or else the configured one. */
+    static Optional<Place> place(@Nullable String named, NodeConfig config) {
+        return named == null ? Places.ofBackup(config.source()) : Optional.of(Places.open(named, config.source()));
+    }
+
+    static ContinuousBackup backupOf(NodeConfig config) {
+        return config.store()
+                .continuousBackup()
+                .orElseThrow(() -> new KontorException(
+                        Code.INVALID_CONFIGURATION,
+                        "a continuous backup is restored into a data folder, and the configured store is "
+                                + config.store().place() + "; set store.kind = embedded (KONTOR_STORE)"));
+    }
+
+    /** Returns the folder of the restored store. */
+    Path folder() {
+        return work.resolve("store");
+    }
+
+    /** Builds a store for a node to start on. */
+    Result restore(@Nullable Instant at) throws IOException {
+        try {
+            var keys = keysOfNode();
+            return check(build(at, keys), keys);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    /** Builds the newest store only to check it, and reads what older moments need as well. */
+    Result rehearse() throws IOException {
+        try {
+            var keys = new PersonalSettings(
+                    work.resolve("personal-keys"), config.personal().masterKeys());
+            var result = check(build(null, keys), keys);
+            result.problems().addAll(backup.audit(place, progress::update));
+            return result;
+        } finally {
+            progress.clear();
+        }
+    }
+
+    // A key folder inside the data folder moves up with the store.
+    private PersonalSettings keysOfNode() {
+        var settings = config.personalKeys();
+        var data = config.data().toAbsolutePath().normalize();
+        var keys = Objects.requireNonNull(settings.keys()).toAbsolutePath().normalize();
+        return keys.startsWith(data)
+                ? new PersonalSettings(folder().resolve(data.relativize(keys)), settings.masterKeys())
+                : settings;
+    }
+
+    private Restored build(@Nullable Instant at, PersonalSettings keys) {
+        KeyRestore.requireMasterKey(place, keys);
+        progress.done("reading the backup in " + Text.plain(place.address()));
+        var restored = backup.restore(place, folder(), at, progress::update);
+        progress.done("verifying the store of " + restored.moment());
+        return restored;
+    }
+
+    private Result check(Restored restored, PersonalSettings keys) throws IOException {
+        var remarks = new ArrayList<String>();
+        restored.bypassed().forEach(item -> remarks.add(item + "; an earlier base was used instead"));
+        try (var store = open(folder(), restored)) {
+            var restoredKeys = KeyRestore.run(place, keys, store);
+            if (!restoredKeys.summary().isEmpty()) {
+                remarks.add(restoredKeys.summary());
+            }
+            var model = DeployedModel.of(
+                    store, Files.createDirectories(work.resolve("jars")), () -> Businesses.load(config.businesses()));
+            var unknown = await(store.storedNouns()).stream()
+                    .filter(name -> model.noun(name) == null)
+                    .toList();
+            if (!unknown.isEmpty()) {
+                remarks.add("not verified, because no vocabulary has them: " + String.join(", ", unknown));
+            }
+            store.adopt(StoredNouns.of(model));
+            var entities = new long[1];
+            var problems = new ArrayList<>(await(store.verify(count -> {
+                entities[0] = count;
+                progress.update("verifying: " + String.format(Locale.ROOT, "%,d entities", count));
+            })));
+            problems.addAll(restoredKeys.problems());
+            return new Result(restored, entities[0], problems, remarks);
+        }
+    }
+
+    private JournalStore open(Path folder, Restored restored) {
+        return config.store().open(new StoreSite(folder, restored.shards(), false), List.of(), Meters.NONE);
+    }
+}

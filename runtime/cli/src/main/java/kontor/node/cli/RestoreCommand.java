@@ -1,0 +1,101 @@
+package kontor.node.cli;
+
+import java.io.IOException;
+import java.time.Instant;
+import kontor.kernel.model.Json;
+import kontor.node.cli.terminal.MomentConverter;
+import kontor.node.cli.terminal.Text;
+import kontor.node.config.NodeConfig;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.place.Place;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Restores a continuous backup. */
+@Command(
+        name = "restore",
+        description = {
+            "Restore the continuous backup into an empty data folder, as it was last or at a moment.",
+            "",
+            "The store is verified before the command ends, and the backup is only read. A piece that is missing, cut or"
+                    + " altered is named, with the last moment that can be reached."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  ./kontor restore --from /backups/kontor --data data",
+            "  ./kontor restore --conf production.conf --at '2026-11-29 14:01 Europe/Berlin'"
+        })
+final class RestoreCommand extends BaseCommand {
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Option(
+            names = "--from",
+            paramLabel = "PLACE",
+            description = "The backup: a folder or s3://BUCKET/PATH. By default backup.to.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            converter = MomentConverter.class,
+            description =
+                    "The moment, as 2026-11-29T14:01:00Z, '2026-11-29 14:01 Europe/Berlin', '14:01 UTC', or an age"
+                            + " such as 15m. By default the newest.")
+    private @Nullable Instant at;
+
+    @Option(names = "--json", description = "Print a JSON object with data, moment, timeline and entities.")
+    private boolean json;
+
+    @Override
+    int execute() {
+        var config = folder.config();
+        var place = Restoration.place(from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
+        try {
+            return restore(config, place);
+        } catch (IOException e) {
+            throw new KontorException(
+                    Code.FOLDER_UNUSABLE,
+                    config.data().toAbsolutePath() + " cannot be used: " + e + "; check the disk and its free space",
+                    e);
+        }
+    }
+
+    private int restore(NodeConfig config, Place place) throws IOException {
+        var _ = Restoration.backupOf(config);
+        var data = config.data().toAbsolutePath().normalize();
+        try (var target = new RestoreFolder(data)) {
+            var restoration = new Restoration(config, place, target.work(), err());
+            var result = restoration.restore(at);
+            if (!result.problems().isEmpty()) {
+                result.problems().forEach(problem -> err().println(Text.plain(problem)));
+                throw new KontorException(
+                        Code.BACKUP_DAMAGED,
+                        "the store of " + result.restored().moment() + " fails its verification, and " + data
+                                + " is left empty; put back what is named above, or restore an earlier moment with --at");
+            }
+            target.complete(restoration.folder());
+            print(data.toString(), result);
+            return ExitCode.OK;
+        }
+    }
+
+    private void print(String data, Restoration.Result result) {
+        var restored = result.restored();
+        out().println(
+                        json
+                                ? Json.text(Json.object()
+                                        .put("data", data)
+                                        .put("moment", restored.moment().toString())
+                                        .put("timeline", restored.timeline())
+                                        .put("entities", result.entities()))
+                                : Text.plain(data) + " is restored to " + restored.moment() + " (timeline "
+                                        + restored.timeline() + (restored.isNewest() ? ", the newest state" : "")
+                                        + "); " + result.verdict());
+        result.remarks().forEach(remark -> (json ? err() : out()).println(Text.plain(remark)));
+    }
+}

@@ -1,0 +1,139 @@
+package kontor.store.embedded.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.files.FileLookup;
+import kontor.store.files.PrivateFiles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this store may write a backup, and claims it with the next number. A writer looks for the claim after its own before each
+ * write, and its items carry its number, so that nothing of a deposed writer counts.
+ */
+final class Ownership {
+    /** A writer whose head has not changed for this long is taken for dead. */
+    private static final long SILENCE = 5 * Micros.SECOND;
+
+    private static final long WATCH_MILLIS = 250;
+
+    private final Recorder recorder;
+    private final Catalog catalog;
+    private final SpoolReader reader;
+    private final CountDownLatch closing;
+    /** The number of this session's last claim, or 0. */
+    private long claimed;
+
+    Ownership(Recorder recorder, Catalog catalog, SpoolReader reader, CountDownLatch closing) {
+        this.recorder = recorder;
+        this.catalog = catalog;
+        this.reader = reader;
+        this.closing = closing;
+    }
+
+    /**
+     * Claims the backup, and returns the head from which to ship. It continues the last timeline if that provably leads to this store's
+     * state. Refused with KON-3721.
+     */
+    Head claim(Runnable onAnswer) throws IOException, InterruptedException {
+        while (true) {
+            var standing = catalog.standing();
+            onAnswer.run();
+            var last = standing == null ? null : standing.head();
+            var isRestored = FileLookup.exists(recorder.folder.restored());
+            var continues = standing != null
+                    && !standing.isClaim()
+                    && claimed == 0
+                    && !isRestored
+                    && reader.continues(standing.head().end());
+            var writer = new Head.Writer(
+                    standing == null ? 1 : standing.lastWriter() + 1,
+                    recorder.mark().session(),
+                    recorder.folder.identity());
+            if (last != null) {
+                requireRight(last, writer, continues || isRestored);
+            }
+            var head = last != null && continues
+                    ? new Head(last.timeline(), writer, last.end(), last.retained(), now(), false)
+                    : newTimeline(writer, last, isRestored);
+            if (catalog.claim(head)) {
+                claimed = writer.number();
+                catalog.put(head);
+                if (Files.deleteIfExists(recorder.folder.restored())) {
+                    PrivateFiles.syncName(recorder.folder.restored());
+                }
+                return head;
+            }
+        }
+    }
+
+    private void requireRight(Head last, Head.Writer writer, boolean isHeir) throws InterruptedException {
+        if (!last.timeline().store().equals(recorder.mark().store())) {
+            throw refused("holds the backup of another store. To continue that store, run ./kontor restore --from "
+                    + catalog.place().address() + " with an empty data folder; for this one, name an empty place");
+        }
+        if (claimed > 0 && last.writer().number() > claimed && last.writer().session() != writer.session()) {
+            throw refused("was taken over by another node with a copy of this store, and this node is not backed up."
+                    + " Stop one of the two, or restart this one with another place");
+        }
+        // The folder's lock proves that its earlier sessions have ended.
+        if (last.writer().folder().equals(writer.folder())) {
+            return;
+        }
+        if (!last.closed() && isAlive(last)) {
+            throw refused("is being written by another node with a copy of this store. Stop that node first, or"
+                    + " name another place for this one");
+        }
+        if (!isHeir) {
+            throw refused("was last written from another copy of this store, at " + Micros.instant(last.written())
+                    + ", and may hold changes that this one lacks. If this copy replaces that one, run ./kontor"
+                    + " after-restore; otherwise name another place");
+        }
+    }
+
+    private boolean isAlive(Head last) throws InterruptedException {
+        var name = Catalog.headName(last.timeline().number());
+        long silent = Math.clamp(now() - last.written(), 0, SILENCE);
+        long deadline = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(SILENCE - silent);
+        while (System.nanoTime() - deadline < 0) {
+            if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+            if (catalog.intact(name)
+                    .filter(head -> head.writer().number() >= last.writer().number() && !head.equals(last))
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Head newTimeline(Head.Writer writer, @Nullable Head last, boolean isRestored) {
+        var tip = recorder.spool.tip();
+        long id = new SecureRandom().nextLong();
+        long previous = last == null ? 0 : last.timeline().number();
+        return new Head(
+                new Head.Timeline(writer.number(), id, recorder.mark().store(), tip.time(), previous, isRestored),
+                writer,
+                new Head.End(tip.position(), tip.session(), Piece.seed(Long.toString(id)), tip.time()),
+                new Head.Retained(
+                        List.of(),
+                        last == null ? writer.number() : last.retained().floor()),
+                tip.time(),
+                false);
+    }
+
+    private long now() {
+        return Micros.now(recorder.clock);
+    }
+
+    private KontorException refused(String problem) {
+        return new KontorException(
+                Code.BACKUP_OF_ANOTHER, "backup.to = " + catalog.place().address() + " " + problem);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Internal: the continuous backup, a base copy and every change behind it. Begin with {@link Recorder}, which spools the changes;
+ * {@link Shipping} sends them, and {@link EmbeddedBackup} reads them back. See docs/internals/backup.md.
+ */
+@NullMarked
+package kontor.store.embedded.backup;
+
+import org.jspecify.annotations.NullMarked;
