@@ -7,7 +7,6 @@ import kontor.node.config.NodeConfig;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
 import kontor.store.personal.PersonalStore;
-import kontor.store.place.Places;
 
 /** Opens the configured store. */
 public final class OpenStore {
@@ -28,11 +27,14 @@ public final class OpenStore {
 
     /** Opens the store of a node without nouns, with its persons' keys, which are mirrored if it has a backup. */
     static PersonalStore ofNode(NodeConfig config, Meters meters) {
-        var mirror = Places.ofBackup(config.source())
-                .map(place -> new KeyMirror(config.personalKeys(), place))
-                .orElse(null);
-        var store = PersonalStore.ofNode(withoutNouns(config, meters), config.personalKeys(), mirror);
-        if (mirror != null) {
+        var site = config.site();
+        if (site.backup() == null) {
+            return PersonalStore.ofNode(withoutNouns(config, meters), config.personalKeys());
+        }
+        var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
+        var rows = config.store().open(site.beforeShipping(mirror::flush), List.of(), meters);
+        var store = PersonalStore.ofNode(rows, config.personalKeys(), mirror);
+        if (config.cluster() != null) {
             mirror.keepUp();
         }
         return store;

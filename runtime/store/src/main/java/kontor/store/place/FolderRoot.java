@@ -16,7 +16,7 @@ import kontor.store.files.PrivateFiles;
 
 /**
  * The top folder of a {@link FolderPlace}, with the files that are being written. Their folder also shows that the place is there: an
- * unmounted or renamed folder looks empty, and must neither be filled anew nor say that an item is deleted.
+ * unmounted or renamed folder looks empty, and must neither be filled again nor say that an item is deleted.
  */
 final class FolderRoot {
     private static final String PARTS = ".parts";
@@ -48,7 +48,7 @@ final class FolderRoot {
         if (FileLookup.exists(parts)) {
             wasSeen = true;
         } else if (isExpected) {
-            throw new IOException("the folder is gone or was emptied (to begin anew in it, restart the node)");
+            throw new IOException("the folder is gone or was emptied (to begin a new backup in it, restart the node)");
         }
     }
 
