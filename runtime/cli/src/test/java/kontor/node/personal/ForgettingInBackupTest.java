@@ -14,6 +14,7 @@ import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.node.cli.CommandLines.Printed;
+import kontor.store.journal.StoreExtension;
 import kontor.testkit.s3.S3Server;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +76,12 @@ final class ForgettingInBackupTest {
                 .isZero();
     }
 
+    /** A node that stops waits only a few seconds for its backup. */
+    private static void awaitBackup(Stage stage) {
+        var store = StoreExtension.get(stage.node().system()).store();
+        await(store::figures, all -> all.get("store_backup_owned") == 1 && all.get("store_backup_lag_seconds") == 0);
+    }
+
     private static String members(Stage stage) {
         return stage.operator().get("/db/Member").toString();
     }
@@ -104,12 +111,14 @@ final class ForgettingInBackupTest {
             moment = join(first.operator(), "ada", "bob", "cyd");
             await(() -> key(server.files(bucket), "ada"), Files::exists);
             forget(first, "ada");
+            awaitBackup(first);
+            await(() -> key(server.files(bucket), "ada"), Files::notExists);
         }
-        assertThat(key(server.files(bucket), "ada")).doesNotExist();
 
         try (var second = restored("second", moment)) {
             assertThat(members(second)).contains("\"ada\"", "Sirbob", "Sircyd").doesNotContain("Sirada");
             forget(second, "bob");
+            await(() -> key(server.files(bucket), "bob"), Files::notExists);
         }
         try (var third = restored("third", moment)) {
             assertThat(members(third)).contains("Sircyd").doesNotContain("Sirada", "Sirbob");
@@ -125,6 +134,7 @@ final class ForgettingInBackupTest {
         settings += "kontor.backup.to = \"%s\"\n".formatted(backup);
         try (var first = start("first")) {
             join(first.operator(), "ada", "bob");
+            awaitBackup(first);
         }
 
         var data = folder.resolve("first/data").toString();

@@ -11,7 +11,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -143,6 +145,27 @@ final class KeyBackupTest {
             isAway.set(false);
             mirror.flush();
             assertThat(inBackup(KeyFile.key(ADA))).doesNotExist();
+        }
+    }
+
+    @Test
+    void aNodeOfAClusterCatchesUpByItself() throws IOException {
+        adaAndBobAreBackedUp();
+        KeyFolder.open(keys("keys"), null, true).destroy(ADA);
+        var calls = new AtomicInteger();
+        var deleting = new CompletableFuture<Boolean>();
+        try (var mirror = new KeyMirror(keys("keys"), watched(place(), call -> {
+            failIf(calls.getAndIncrement() == 0);
+            if (call.equals("delete " + KeyFile.key(ADA).path())) {
+                deleting.complete(true);
+            }
+        }))) {
+            mirror.keepUp();
+
+            assertThat(deleting).succeedsWithin(Duration.ofMinutes(3));
+            assertThat(inBackup(KeyFile.tombstone(ADA))).exists();
+            // The folder is deleted after the test, so the running flush must end.
+            mirror.flush();
         }
     }
 
