@@ -83,6 +83,13 @@ public record Build(String name, Path origin, Path home, List<String> flags, boo
         return origin + cache + (flags.isEmpty() ? "" : ", " + String.join(" ", flags));
     }
 
+    /** Starts one of its commands in a folder. */
+    public Child start(Path folder, String name, String... arguments) {
+        var command = new ArrayList<>(command(name));
+        command.addAll(List.of(arguments));
+        return Child.start(name, folder, command, environment(Map.of()));
+    }
+
     List<String> command(String command) {
         return List.of("bash", home.resolve("bin/kontor").toString(), command);
     }

@@ -38,6 +38,19 @@ final class Lineup implements AutoCloseable {
         return node(build, List.of(session.sources.benchJar()), Folders.create(folder));
     }
 
+    /** Starts a node on an empty store that is backed up in a folder. */
+    Kontor backedUp(Build build, Path place) {
+        return backedUpIn(build, folder("backed-up"), place);
+    }
+
+    /** Starts a node on the data in a folder, with a backup in another. */
+    Kontor backedUpIn(Build build, Path folder, Path place) {
+        var named = new Build("with backup", build.origin(), build.home(), build.flags(), build.cached());
+        var environment = Map.of("KONTOR_BACKUP_TO", place.toString());
+        return add(Kontor.of(
+                named, List.of(new Node(named, List.of(session.sources.benchJar()), folder, environment)), null));
+    }
+
     /** Starts a node on an empty store, with one example business. */
     Kontor example(Build build, String name) {
         var jars = List.of(session.sources.example("vocabulary"), session.sources.example(name));

@@ -120,7 +120,7 @@ final class Requests {
         }
     }
 
-    private static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
+    static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
         var options = session.options;
         drivers.forEach(driver -> driver.warmUp(options.connections, options.warmUp));
         var saturation = prefix + Text.count(options.connections, "connection");

@@ -20,6 +20,8 @@ public enum Workload {
     SEARCH(Search::run),
     RECOVER(Restarts::recover),
     START(Restarts::start),
+    BACKUP(Backups::track),
+    RESTORE(Backups::restore),
     GROWTH(Growth::run),
     JMH(Jmh::run);
 
