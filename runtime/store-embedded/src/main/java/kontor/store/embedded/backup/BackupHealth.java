@@ -52,13 +52,16 @@ final class BackupHealth {
         bases.increment();
     }
 
-    synchronized void succeeded(Job job) {
-        if (troubles.remove(job) != null) {
-            publish();
-            if (!failing) {
-                LOG.info("the backup in {} works again", address);
-            }
+    /** Returns whether the job was failing. */
+    synchronized boolean succeeded(Job job) {
+        if (troubles.remove(job) == null) {
+            return false;
         }
+        publish();
+        if (!failing) {
+            LOG.info("the backup in {} works again", address);
+        }
+        return true;
     }
 
     synchronized void failed(Job job, Throwable failure) {

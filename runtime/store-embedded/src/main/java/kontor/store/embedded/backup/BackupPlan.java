@@ -13,6 +13,7 @@ import kontor.store.spi.BackupTarget;
  */
 public record BackupPlan(BackupTarget target, boolean ships, Duration pieces, Duration upkeep, InstantSource clock) {
     public static BackupPlan of(BackupTarget target, boolean ships) {
-        return new BackupPlan(target, ships, Duration.ofSeconds(1), Duration.ofMinutes(1), InstantSource.system());
+        var upkeep = Duration.ofSeconds(Math.clamp(target.retention().toSeconds() / 4, 1, 60));
+        return new BackupPlan(target, ships, Duration.ofSeconds(1), upkeep, InstantSource.system());
     }
 }

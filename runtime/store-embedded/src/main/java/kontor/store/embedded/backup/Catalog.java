@@ -119,6 +119,11 @@ record Catalog(Place place) {
         }
     }
 
+    /** Returns whether the claim after a writer's exists. */
+    boolean isSucceeded(Head.Writer writer) {
+        return place.read(claimName(writer.number() + 1)).isPresent();
+    }
+
     /** Returns false if another writer has taken the number. */
     boolean claim(Head head) {
         return place.putIfAbsent(claimName(head.writer().number()), bytes(head));

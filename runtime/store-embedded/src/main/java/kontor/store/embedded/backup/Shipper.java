@@ -106,7 +106,7 @@ final class Shipper {
     }
 
     private boolean stillOwns(Head last) {
-        if (catalog.place().read(Catalog.claimName(last.writer().number() + 1)).isPresent()) {
+        if (catalog.isSucceeded(last.writer())) {
             return false;
         }
         var sent = pending == null ? last : pending.head();

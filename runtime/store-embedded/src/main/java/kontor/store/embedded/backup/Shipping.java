@@ -37,6 +37,9 @@ public final class Shipping implements AutoCloseable {
     private final Semaphore wakeUpkeep = new Semaphore(0);
     private final Thread shipping;
     private final Thread keeping;
+    /** The id of the last timeline for which the upkeep was woken. */
+    private long announced;
+
     private volatile boolean upkeepStopped;
     private volatile boolean abandoned;
 
@@ -100,14 +103,16 @@ public final class Shipping implements AutoCloseable {
     }
 
     private boolean shipOnce(boolean isLast) throws IOException, InterruptedException {
-        var before = shipper.head();
         var isAll = shipper.ship(isLast);
         var head = shipper.head();
         if (head != null) {
-            health.succeeded(Job.SHIPPING);
+            var hasRecovered = health.succeeded(Job.SHIPPING);
             if (head.hasBase()) {
                 health.outcome.complete(true);
-            } else if (before == null) {
+            }
+            // A new timeline needs its base at once, and an upkeep that has failed with the place need not wait.
+            if (hasRecovered || (!head.hasBase() && head.timeline().id() != announced)) {
+                announced = head.timeline().id();
                 wakeUpkeep.release();
             }
         }

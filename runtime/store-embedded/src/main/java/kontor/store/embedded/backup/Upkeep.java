@@ -40,6 +40,10 @@ final class Upkeep {
         if (!shipper.retained(head).equals(head.retained())) {
             return false;
         }
+        // A deposed writer would take its successor's items for leftovers.
+        if (catalog.isSucceeded(head.writer())) {
+            return true;
+        }
         var bases = new ArrayList<>(head.retained().bases());
         if (bases.isEmpty() || tidy(head)) {
             // The tables follow the log, and a base must not lie before the timeline or before a damaged piece.
