@@ -14,7 +14,8 @@
  *       {@link kontor.kernel.personal}, {@link kontor.kernel.webhook}.
  *   <li>The outside world: {@link kontor.kernel.port}, and the rules that call it, {@link kontor.kernel.builtin}.
  *   <li>The protocol: {@link kontor.kernel.run}, {@link kontor.kernel.shard}.
- *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend}.
+ *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend},
+ *       {@link kontor.kernel.archive}.
  *   <li>Checks of a business: {@link kontor.kernel.lint}, {@link kontor.kernel.release}, {@link kontor.kernel.access}.
  * </ol>
  */

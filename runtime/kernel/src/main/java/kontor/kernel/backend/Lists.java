@@ -35,13 +35,13 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** The lists of a store, made of a backend's scans. {@link kontor.kernel.port.Store} says what each returns. */
-final class Lists {
+public final class Lists {
     private static final int ARRIVALS_PAGE = 500;
     private static final int STORED_ROWS_PAGE = 1_000;
 
     private final ListRows port;
 
-    Lists(ListRows port) {
+    public Lists(ListRows port) {
         this.port = port;
     }
 
@@ -55,7 +55,7 @@ final class Lists {
                 position -> cursor(new Mark(position, 0)));
     }
 
-    CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
+    public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
         var items = PageItems.ofMessages(limit);
         return port.messages(new MessageScan(null, null, position, false, true), new Paging<>(items, limit))
                 .thenApply(_ -> items.items());

@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Noun;
 
 /**
  * The tables of the nouns in use, by each name that a noun has had.
@@ -22,6 +25,12 @@ public class Nouns<T> {
 
     public Nouns(Function<T, NounModel> nounOf) {
         this.nounOf = nounOf;
+    }
+
+    /** Returns a noun that has only an id, for a table whose record is not known. */
+    public static NounModel bare(String noun) {
+        var shape = new Shape.Struct(Object.class, List.of(FieldShape.plain("id", new Shape.Text(), true)), true);
+        return new NounModel(noun, new Noun<>(noun, Object.class), shape, false, "");
     }
 
     /** Switches to these tables. Earlier names stay resolvable for the writes in progress. */

@@ -94,6 +94,11 @@ public final class UniqueValues {
         return new Claim(noun.name(), value.field(), value.text(), id, version);
     }
 
+    /** Returns a claim for a store whose epochs begin anew, in which it could otherwise never be released. */
+    public static Claim withoutEpoch(Claim claim) {
+        return new Claim(claim.noun(), claim.field(), claim.value(), claim.id(), claim.version() % VERSIONS);
+    }
+
     /** Returns the refusal of a write because another entity has a value. */
     public static Decision.Refused taken(NounModel noun, String id, Value value, String owner) {
         return taken(noun, id, value, owner, false);

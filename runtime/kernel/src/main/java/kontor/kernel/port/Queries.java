@@ -88,6 +88,16 @@ public interface Queries {
     /** Returns the position of the newest message, or 0 if there is none. */
     CompletionStage<Long> lastPosition();
 
+    /**
+     * Returns the position after which the log has exactly the messages that followed a position in an earlier store.
+     *
+     * @param then the number of moves that the data had been through in that store
+     * @param now the number of moves that it has been through
+     */
+    default CompletionStage<Long> movedPosition(long position, int then, int now) {
+        return CompletableFuture.completedStage(position);
+    }
+
     /** Runs, newest first. */
     CompletionStage<Page<RunRecord>> runs(
             @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor);

@@ -14,7 +14,17 @@ public interface Write {
         return switch (write) {
             case Stored stored -> List.of(stored);
             case ShardRecord record -> record.entities();
-            default -> List.of();
+            default -> write.entities();
         };
+    }
+
+    /** Returns the entity writes in a write of another type than those two. */
+    default List<Stored> entities() {
+        return List.of();
+    }
+
+    /** Returns the approximate bytes of a write of another type than those two. */
+    default long estimatedBytes() {
+        throw new IllegalArgumentException("not a write of this store: " + getClass());
     }
 }

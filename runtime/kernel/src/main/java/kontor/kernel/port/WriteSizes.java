@@ -40,7 +40,7 @@ public final class WriteSizes {
                 yield sum;
             }
             case ShardRecord record -> EVENT + record.eventBytes();
-            default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
+            default -> write.estimatedBytes();
         };
     }
 

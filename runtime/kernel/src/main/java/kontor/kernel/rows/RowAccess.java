@@ -64,6 +64,15 @@ public interface RowAccess<X extends Exception> {
     /** Adds a message and its runs. */
     void addMessage(Message message, List<RunRecord> runs) throws X;
 
+    /** Adds a message of another store, at the position that {@code ArchiveRows.positionAfter} has chosen. */
+    default void addMessageAt(long position, Message message, boolean pending, List<RunRecord> runs) throws X {
+        if (pending) {
+            addCaused(new Stored.Caused(message, true));
+        } else {
+            addMessage(message, runs);
+        }
+    }
+
     /** Adds the runs of a pending message, which is then no longer pending. */
     void addRuns(String source, String message, List<RunRecord> runs) throws X;
 

@@ -59,6 +59,7 @@ public final class RowChanges<X extends Exception> {
         switch (write) {
             case Stored stored -> planned.entity(stored);
             case ShardRecord record -> planned.record(record);
+            case RowWrite own -> own.apply(rows);
             default -> throw new IllegalArgumentException("not a write of a shard: " + write.getClass());
         }
         planned.write();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import kontor.store.journal.PlainJournal.Entry;
 import kontor.store.spi.Documents;
+import org.jspecify.annotations.Nullable;
 
 /** Documents in maps. */
 final class MemoryDocuments implements Documents {
@@ -64,5 +65,17 @@ final class MemoryDocuments implements Documents {
     public synchronized CompletionStage<List<String>> names(String after, int limit) {
         return completedStage(
                 highest.tailMap(after, false).keySet().stream().limit(limit).toList());
+    }
+
+    @Override
+    public synchronized CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit) {
+        return completedStage(partitions.entrySet().stream()
+                .filter(rows -> rows.getKey().getKey() == Table.SNAPSHOTS
+                        && !rows.getValue().isEmpty())
+                .map(rows -> rows.getKey().getValue())
+                .filter(name -> after == null || name.compareTo(after) > 0)
+                .sorted()
+                .limit(limit)
+                .toList());
     }
 }

@@ -1,6 +1,7 @@
 package kontor.node.third;
 
 import java.util.Collection;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
 import kontor.store.spi.Documents;
@@ -43,4 +44,9 @@ class ThirdStore extends NodeStore {
 
     @Override
     public void close() {}
+
+    @Override
+    public Archive archive() {
+        return new Archive(backend(), MemoryBackend.archive(backend()), this::adopt);
+    }
 }

@@ -1,6 +1,7 @@
 package kontor.testkit.memory;
 
 import java.util.List;
+import kontor.kernel.archive.ArchiveRows;
 import kontor.kernel.backend.Backend;
 
 /** Hands out the ports beneath the memory store, which only this package can reach. */
@@ -9,5 +10,10 @@ public final class MemoryBackend {
 
     public static Backend empty(int shards) {
         return new MemoryStore(List.of(), shards).backend();
+    }
+
+    public static ArchiveRows archive(Backend rows) {
+        var entities = (MemoryEntities) rows.entities();
+        return new MemoryArchive(entities.tables(), entities);
     }
 }

@@ -234,6 +234,15 @@ final class CassandraDocuments implements Documents {
     }
 
     @Override
+    public CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit) {
+        var select = "SELECT DISTINCT actor FROM k_snapshot";
+        return (after == null
+                        ? cql.all(select + " LIMIT ?", limit)
+                        : cql.all(select + " WHERE token(actor) > token(?) LIMIT ?", after, limit))
+                .thenApply(rows -> rows.stream().map(row -> text(row, "actor")).toList());
+    }
+
+    @Override
     public CompletionStage<Void> put(Entry snapshot) {
         var meta = snapshot.meta();
         return pendingWrites.add(retries.retry(() -> cql.run(

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
@@ -47,6 +48,7 @@ public final class CassandraStore extends NodeStore {
     private final ShardLogs logs;
     private final Documents documents;
     private final Backend backend;
+    private final CassandraArchive archiveRows;
 
     /** Whether the store was opened {@link #asItIs}, and so leaves stale rows to the nodes. */
     private volatile boolean inspected;
@@ -70,6 +72,7 @@ public final class CassandraStore extends NodeStore {
                 metrics);
 
         this.documents = new CassandraDocuments(cql, retries, pendingWrites);
+        this.archiveRows = new CassandraArchive(cql, nouns);
         var runReads = new RunReads(cql, shards);
         this.backend = new Backend(
                 new CassandraWrites(logs, nouns, metrics, pendingWrites, pendingEntityWrites),
@@ -166,6 +169,11 @@ public final class CassandraStore extends NodeStore {
     @Override
     protected Documents documents() {
         return documents;
+    }
+
+    @Override
+    public Archive archive() {
+        return new Archive(backend, archiveRows, this::adopt);
     }
 
     // --- maintenance

@@ -73,6 +73,11 @@ public record ConfiguredCassandra(CassandraSettings settings) implements Configu
     }
 
     @Override
+    public JournalStore asTarget(StoreSite site) {
+        return creatingSchema().open(site, List.of(), Meters.NONE);
+    }
+
+    @Override
     public long backup(StoreSite site, Path file) {
         throw CassandraStore.notCopied();
     }

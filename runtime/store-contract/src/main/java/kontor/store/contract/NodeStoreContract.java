@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.journal.JournalArchiveContract;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournalContract;
@@ -38,7 +40,7 @@ public abstract class NodeStoreContract {
     }
 
     @Nested
-    final class Rows extends StoreContract implements HistoryContract, PlainJournalContract {
+    final class Rows extends StoreContract implements HistoryContract, PlainJournalContract, JournalArchiveContract {
         @Override
         protected Store open(List<NounModel> nouns, int shards) {
             return empty(nouns, shards);
@@ -57,6 +59,11 @@ public abstract class NodeStoreContract {
         @Override
         public PlainJournal journal() {
             return ((JournalStore) store()).plain();
+        }
+
+        @Override
+        public Archive archive() {
+            return ((JournalStore) store()).archive();
         }
 
         @Test

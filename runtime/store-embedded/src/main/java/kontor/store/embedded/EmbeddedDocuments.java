@@ -126,6 +126,15 @@ final class EmbeddedDocuments implements Documents {
     }
 
     @Override
+    public CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit) {
+        return readers.read(db -> db.list(
+                "SELECT DISTINCT actor FROM k_snapshot WHERE actor > ? ORDER BY actor LIMIT ?",
+                row -> row.getString(1),
+                after == null ? "" : after,
+                limit));
+    }
+
+    @Override
     public CompletionStage<Void> put(Entry snapshot) {
         return writer.submit(
                 List.of(tables -> tables.db.update(

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
@@ -28,6 +29,7 @@ import kontor.store.embedded.log.WriteQueue;
 import kontor.store.embedded.maintenance.FolderLock;
 import kontor.store.embedded.maintenance.StoreStartup;
 import kontor.store.embedded.query.ReaderPool;
+import kontor.store.embedded.query.SqliteArchive;
 import kontor.store.embedded.query.SqliteLists;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteSchema;
@@ -282,6 +284,11 @@ public final class EmbeddedStore extends NodeStore {
     @Override
     protected Documents documents() {
         return documents;
+    }
+
+    @Override
+    public Archive archive() {
+        return new Archive(backend, new SqliteArchive(nouns, readers), this::adopt);
     }
 
     @Override

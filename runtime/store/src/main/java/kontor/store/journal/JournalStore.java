@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Verify;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -64,6 +65,20 @@ public interface JournalStore extends Store, AutoCloseable {
     /** Returns a page of the rows of one of the {@link #storedNouns}, with a member for every column. */
     default CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
         return CompletableFuture.failedStage(unable("read rows without their noun"));
+    }
+
+    /** Returns the rows of this store as items. The encryption of personal data has none: ask the store beneath it. */
+    default Archive archive() {
+        throw unable("be read or written as an archive");
+    }
+
+    @Override
+    default CompletionStage<Long> movedPosition(long position, int then, int now) {
+        return then >= now
+                ? CompletableFuture.completedStage(position)
+                : new MovedPositions(plain(), then)
+                        .of(position)
+                        .thenCompose(next -> movedPosition(next, then + 1, now));
     }
 
     private static KontorException unable(String task) {

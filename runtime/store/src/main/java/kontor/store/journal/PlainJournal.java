@@ -2,7 +2,10 @@ package kontor.store.journal;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Events and snapshots that belong to no shard, stored as bytes under a name. It holds the catalog of releases and their jars, and a program's own persistent actors. */
@@ -21,6 +24,12 @@ public interface PlainJournal {
 
     /** Returns the actors that have events, ordered by name. */
     CompletionStage<List<String>> actors(@Nullable String after, int limit);
+
+    /** Returns the next actors that have snapshots, after one, in any order that stays the same. */
+    default CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit) {
+        return CompletableFuture.failedStage(
+                new KontorException(Code.NOT_SUPPORTED, "this store cannot list its snapshots"));
+    }
 
     /** Stores a snapshot, replacing any with the same sequence number. */
     CompletionStage<Void> save(Snapshot snapshot);

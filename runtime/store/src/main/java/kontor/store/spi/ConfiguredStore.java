@@ -48,6 +48,11 @@ public interface ConfiguredStore {
         return asItIs(site);
     }
 
+    /** Opens the store without nouns, in order to fill it from another. It creates whatever is missing, and ships no backup. */
+    default JournalStore asTarget(StoreSite site) {
+        return asItIs(site);
+    }
+
     /** Returns this store with the permission to create and upgrade its tables when it is opened, for {@code ./kontor schema}. */
     default ConfiguredStore creatingSchema() {
         return this;

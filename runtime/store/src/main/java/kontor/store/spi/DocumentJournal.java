@@ -56,6 +56,11 @@ public final class DocumentJournal implements PlainJournal {
     }
 
     @Override
+    public CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit) {
+        return documents.snapshotNames(after, limit);
+    }
+
+    @Override
     public CompletionStage<Void> save(Snapshot snapshot) {
         return documents.put(new Entry(
                 snapshot.actor(), snapshot.sequence(), snapshot.time(), "", "", snapshot.payload(), snapshot.meta()));

@@ -3,6 +3,7 @@ package kontor.store.spi;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import kontor.store.journal.PlainJournal.Entry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The port for rows that belong to no shard: bytes under a name and a sequence number. {@link DocumentJournal} makes a journal of it. A write
@@ -37,4 +38,7 @@ public interface Documents {
 
     /** Returns the names after this one that have had events, in order. */
     CompletionStage<List<String>> names(String after, int limit);
+
+    /** Returns the next names that have snapshots, after one, in any order that stays the same. */
+    CompletionStage<List<String>> snapshotNames(@Nullable String after, int limit);
 }

@@ -47,6 +47,10 @@ final class MemoryEntities implements VectorScan {
         nouns.use(models);
     }
 
+    MemoryTables tables() {
+        return tables;
+    }
+
     private Optional<Row> row(String noun, String id) {
         return Optional.ofNullable(entities.get(noun, id));
     }
@@ -150,6 +154,10 @@ final class MemoryEntities implements VectorScan {
     }
 
     // --- claims
+
+    Collection<Claim> claims() {
+        return claims.values();
+    }
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {

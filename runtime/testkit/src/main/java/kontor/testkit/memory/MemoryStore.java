@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
 import kontor.kernel.message.Outcome;
@@ -62,6 +63,11 @@ public final class MemoryStore extends BackendStore {
     }
 
     // --- maintenance
+
+    /** Returns the rows of this store as items. */
+    public Archive archive() {
+        return new Archive(backend, new MemoryArchive(tables, entities), this::adopt);
+    }
 
     @Override
     public CompletionStage<Void> backup(String file) {

@@ -10,6 +10,8 @@ import kontor.kernel.Limits;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.where.Filter;
+import kontor.kernel.archive.Archive;
+import kontor.testkit.contract.ArchiveContract;
 import kontor.testkit.contract.HistoryContract;
 import kontor.testkit.contract.StoreContract;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The results of rehearsals and simulations hold on a real store only if both stores behave the same. */
 @Tag("when-testkit-changes")
-final class MemoryStoreContractTest extends StoreContract implements HistoryContract {
+final class MemoryStoreContractTest extends StoreContract implements HistoryContract, ArchiveContract {
     @Override
     protected Store open(List<NounModel> nouns, int shards) {
         return new MemoryStore(nouns, shards);
@@ -47,5 +49,10 @@ final class MemoryStoreContractTest extends StoreContract implements HistoryCont
         assertThat(got(store().rows("Thing", Filter.EVERY, List.of(), 5, null)).items())
                 .hasSize(2);
         assertThat(got(store().ids("Thing", Filter.EVERY, null, 5))).containsExactly("a", "b", "c", "d", "e");
+    }
+
+    @Override
+    public Archive archive() {
+        return ((MemoryStore) store()).archive();
     }
 }

@@ -49,7 +49,11 @@ public final class EntityReads {
     }
 
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
-        var stored = nouns.get(noun).storedName();
+        return storedHistory(nouns.get(noun).storedName(), id, after, limit);
+    }
+
+    /** Like {@link #history}, by the noun's stored name. */
+    public CompletionStage<List<EntityEvent>> storedHistory(String stored, String id, long after, int limit) {
         var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
         long first = Math.max(0, after);
         return events(stored, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.Nouns;
 import kontor.kernel.backend.Sink;
-import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
-import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.sdk.words.Noun;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.FieldColumn;
 import kontor.store.cassandra.entity.NounTable;
@@ -66,8 +64,6 @@ public final class StoredRows {
                         column.field(),
                         ""))
                 .toList();
-        var shape =
-                new Shape.Struct(Object.class, List.of(FieldShape.plain(NounTable.ID, new Shape.Text(), true)), true);
-        return new NounTable(new NounModel(noun, new Noun<>(noun, Object.class), shape, false, ""), noun, fields);
+        return new NounTable(Nouns.bare(noun), noun, fields);
     }
 }

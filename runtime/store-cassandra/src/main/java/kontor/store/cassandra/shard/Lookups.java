@@ -18,6 +18,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Write;
+import kontor.kernel.rows.RowWrite;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
@@ -114,6 +115,7 @@ final class Lookups {
             case Stored stored ->
                 stored.caused().forEach(caused -> ids.add(caused.message().id()));
             case ShardRecord record -> record.events().forEach(this::collect);
+            case RowWrite own -> own.reads().forEach(this::collect);
             case PruneRequest pruned ->
                 pruned.candidates().forEach(old -> old.runs().forEach(this::need));
             default -> throw new IllegalArgumentException("not a write of a shard: " + write);

@@ -53,7 +53,10 @@ public final class MessagePlans {
     }
 
     Location append(Message message, Instant arrival, boolean pending) {
-        long position = Position.next(slots.n(SlotKind.HEAD, LAST), arrival, shard);
+        return append(message, Position.next(slots.n(SlotKind.HEAD, LAST), arrival, shard), pending);
+    }
+
+    Location append(Message message, long position, boolean pending) {
         slots.put(SlotKind.HEAD, LAST, position, 0);
         var type = message.type();
         unwritten.add(CqlChange.insert(

@@ -43,6 +43,8 @@ final class OutboxPlans {
             delivered.forEach(one -> slots.remove(SlotKind.OUTBOX, name(to, one)));
             delivered.clear();
         }
+        // A lane that comes from another store has no envelopes that were posted here.
+        advance(to, 0, sequence);
     }
 
     void taken(int from, long sequence) {

@@ -38,6 +38,21 @@ public final class Position {
         return shard(next) == shard ? next : ((last >> TIME_SHIFT) + 1 << TIME_SHIFT) | (long) shard << COUNTER_BITS;
     }
 
+    /**
+     * Returns the position of a message from another store, above the {@code previous} one of any shard, so that the
+     * log keeps its order. It is the one that the message {@code had}, if that fits.
+     */
+    public static long moved(long previous, long had, Instant accepted, int shard) {
+        if (had > previous && had >= first(accepted) && shard(had) == shard) {
+            return had;
+        }
+        long own = Math.max(first(accepted), previous >> TIME_SHIFT << TIME_SHIFT) | (long) shard << COUNTER_BITS;
+        if (own > previous) {
+            return own;
+        }
+        return shard(previous) == shard ? next(previous, accepted, shard) : own + (1L << TIME_SHIFT);
+    }
+
     /** Returns the lowest position that a message accepted at this time can have. */
     public static long first(Instant accepted) {
         return millis(accepted) << TIME_SHIFT;

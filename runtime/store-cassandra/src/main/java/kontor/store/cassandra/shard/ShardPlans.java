@@ -198,6 +198,11 @@ public final class ShardPlans implements WritePlanner, RowAccess<RuntimeExceptio
     }
 
     @Override
+    public void addMessageAt(long position, Message message, boolean pending, List<RunRecord> started) {
+        start(messages.append(message, position, pending), started);
+    }
+
+    @Override
     public void addRuns(String source, String message, List<RunRecord> started) {
         start(Objects.requireNonNull(messages.dispatch(MessagePlans.identity(source, message))), started);
     }

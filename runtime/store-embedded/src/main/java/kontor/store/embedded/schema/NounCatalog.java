@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
@@ -63,6 +64,14 @@ public final class NounCatalog extends Nouns<SqliteNounTable> {
         return db.list("SELECT name FROM k_noun ORDER BY name", row -> row.getString(1));
     }
 
+    /** Returns a stored noun's table without its fields, whichever nouns the store was opened with. */
+    public static Optional<SqliteNounTable> bare(SqlConnection db, String noun) throws SQLException {
+        return db.first(
+                "SELECT noun, relation FROM k_noun WHERE name = ?",
+                row -> new SqliteNounTable(row.getInt(1), Nouns.bare(noun), noun, row.getString(2), List.of()),
+                noun);
+    }
+
     private SqliteNounTable table(SqlConnection db, NounModel model) throws SQLException {
         var key = Columns.key(model.names(), model.name(), storedNames(db));
         var found = db.first(
@@ -88,7 +97,7 @@ public final class NounCatalog extends Nouns<SqliteNounTable> {
         for (var column : columns) {
             index(db, relation, column);
         }
-        var table = new SqliteNounTable(number, model, relation, columns);
+        var table = new SqliteNounTable(number, model, key, relation, columns);
         if (SqliteSchema.getMeta(db, "stale " + number).equals("yes")) {
             unfilled(Gap.VALUES).add(model.name());
         }

@@ -21,6 +21,7 @@ public final class SqliteNounTable {
 
     private final int number;
     private final NounModel noun;
+    private final String storedName;
     private final String relation;
     private final List<NounColumn> columns;
     private final String select;
@@ -29,9 +30,10 @@ public final class SqliteNounTable {
 
     private record Update(List<NounColumn> columns, String sql) {}
 
-    SqliteNounTable(int number, NounModel noun, String relation, List<NounColumn> columns) {
+    SqliteNounTable(int number, NounModel noun, String storedName, String relation, List<NounColumn> columns) {
         this.number = number;
         this.noun = noun;
+        this.storedName = storedName;
         this.relation = NounColumn.quoted(relation);
         this.columns = List.copyOf(columns);
         this.select = "SELECT " + SYSTEM_COLUMNS
@@ -60,6 +62,11 @@ public final class SqliteNounTable {
 
     public NounModel noun() {
         return noun;
+    }
+
+    /** Returns the noun's name in {@code k_noun}, which a rename does not change. */
+    public String storedName() {
+        return storedName;
     }
 
     /** Returns the table's name, quoted. */

@@ -36,6 +36,11 @@ final class MessageTable {
                 .orElse(Long.MIN_VALUE);
     }
 
+    /** Returns the position of the next message. */
+    long next() {
+        return last + 1;
+    }
+
     /** Appends a message that an entity's write caused. It belongs to its subject's shard, whichever shard wrote it. */
     void appendCaused(Message message, boolean pending) throws SQLException {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);

@@ -9,6 +9,7 @@ import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.StoredSchedule;
+import kontor.kernel.rows.WriteConflicts;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
@@ -129,6 +130,16 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
         long position = tables.messages.append(message, shard, false, tables.runs.nextRow(), runs.size());
         tables.lag.touch(message.id());
         insert(runs, position, message);
+    }
+
+    // An earlier message may have been refused, and this one must not take its place.
+    @Override
+    public void addMessageAt(long position, Message message, boolean pending, List<RunRecord> runs)
+            throws SQLException {
+        if (position != tables.messages.next()) {
+            throw WriteConflicts.unknown("message at position", Long.toString(position - 1));
+        }
+        RowAccess.super.addMessageAt(position, message, pending, runs);
     }
 
     @Override

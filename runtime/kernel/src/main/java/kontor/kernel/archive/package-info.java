@@ -1,0 +1,8 @@
+/**
+ * Internal: everything that a store holds, in a form that no store owns. Begin with {@link kontor.kernel.archive.Item}, and see
+ * docs/internals/archive.md.
+ */
+@NullMarked
+package kontor.kernel.archive;
+
+import org.jspecify.annotations.NullMarked;

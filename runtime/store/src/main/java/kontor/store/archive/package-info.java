@@ -1,0 +1,8 @@
+/**
+ * Internal: reads and fills a whole store as items, its plain journal included. Begin with {@link kontor.store.archive.StoreArchive}, and
+ * see docs/internals/archive.md.
+ */
+@NullMarked
+package kontor.store.archive;
+
+import org.jspecify.annotations.NullMarked;
