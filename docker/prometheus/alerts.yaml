@@ -20,6 +20,14 @@ groups:
           summary: "{{ $labels.instance }} accepts no messages"
           description: "GET /health/ready says what is missing."
 
+      - alert: KontorPaused
+        expr: kontor_paused == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is paused, and runs no rules"
+          description: "After a restore read ./kontor abandoned. ./kontor resume ends the pause."
+
       - alert: KontorStoreTrouble
         expr: kontor_store_trouble == 1
         labels: { severity: critical }

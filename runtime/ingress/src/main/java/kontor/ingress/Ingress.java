@@ -44,6 +44,7 @@ import kontor.ingress.routes.operations.HealthRoutes;
 import kontor.ingress.routes.operations.IdempotentReplies;
 import kontor.ingress.routes.operations.KeysRoutes;
 import kontor.ingress.routes.operations.OverviewRoutes;
+import kontor.ingress.routes.operations.PauseRoutes;
 import kontor.ingress.routes.operations.ReleaseRoutes;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
@@ -264,6 +265,7 @@ public final class Ingress implements AutoCloseable {
             routes.addAll(new SubscriptionRoutes(context, deployed.webhooks().subscribers()).routes());
         }
         routes.addAll(new HealthRoutes(context, activeRequests, metrics).routes());
+        routes.addAll(new PauseRoutes(context.gateway().nodePause()).routes());
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());

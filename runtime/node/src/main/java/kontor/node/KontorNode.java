@@ -27,6 +27,8 @@ import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
+import kontor.node.restore.RevokedApiKeys;
+import kontor.node.restore.StoredPause;
 import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
@@ -54,6 +56,7 @@ public final class KontorNode implements AutoCloseable {
     private final Deployments deployments;
     private final Keys keys;
     private final NodeWebhooks webhooks;
+    private final StoredPause pause;
     private boolean closed;
 
     private KontorNode(
@@ -65,7 +68,9 @@ public final class KontorNode implements AutoCloseable {
             Deployments deployments,
             NodeWebhooks webhooks,
             Spans spans,
-            Keys keys) {
+            Keys keys,
+            StoredPause pause) {
+        this.pause = pause;
         this.keys = keys;
         this.webhooks = webhooks;
         this.deployments = deployments;
@@ -75,7 +80,7 @@ public final class KontorNode implements AutoCloseable {
         this.pekko = pekko;
         this.vendors = vendors;
         this.ingress = ingress;
-        this.housekeeping = housekeeping(config, store);
+        this.housekeeping = housekeeping(config, store, pause);
     }
 
     /**
@@ -86,17 +91,28 @@ public final class KontorNode implements AutoCloseable {
      * (the cluster), KON-30xx (the store), KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
+        return start(config, businesses, false);
+    }
+
+    /** Like {@link #start}, but pauses the store first: no node runs a rule until it is resumed; see docs/after-restore.md. */
+    public static KontorNode startPaused(NodeConfig config, Businesses businesses) throws InterruptedException {
+        return start(config, businesses, true);
+    }
+
+    private static KontorNode start(NodeConfig config, Businesses businesses, boolean paused)
+            throws InterruptedException {
         Carriers.watch();
         var spans = OtlpSpans.open(config.tracing());
         try {
-            return start(config, businesses, spans);
+            return start(config, businesses, paused, spans);
         } catch (RuntimeException | InterruptedException e) {
             spans.close();
             throw e;
         }
     }
 
-    private static KontorNode start(NodeConfig config, Businesses businesses, Spans spans) throws InterruptedException {
+    private static KontorNode start(NodeConfig config, Businesses businesses, boolean paused, Spans spans)
+            throws InterruptedException {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
@@ -113,6 +129,8 @@ public final class KontorNode implements AutoCloseable {
             Logs.strike(deployments.provisions().secrets());
             var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
             opened.push(webhooks::close);
+            var pause = StoredPause.ofNode(store, paused, cluster != null);
+            opened.push(pause::close);
             var pekko = PekkoNode.start(
                     deployments.live(),
                     store,
@@ -120,14 +138,11 @@ public final class KontorNode implements AutoCloseable {
                     config.node(),
                     cluster,
                     meters,
+                    pause,
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
             opened.push(pekko::close);
-            if (!pekko.awaitReady(START_TIMEOUT)) {
-                throw new KontorException(
-                        Code.NOT_READY_IN_TIME,
-                        "the node is not ready after " + START_TIMEOUT.toSeconds() + " s: "
-                                + pekko.gateway().notReady() + "; see the log");
-            }
+            awaitReady(pekko);
+            RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = webhooks.addTo(deployments.deployed());
             var ingress = Ingress.start(
                     config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters, keys);
@@ -142,10 +157,20 @@ public final class KontorNode implements AutoCloseable {
                     deployments,
                     webhooks,
                     spans,
-                    cluster == null ? keys : keys.follow());
+                    cluster == null ? keys : keys.follow(),
+                    pause);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
+        }
+    }
+
+    private static void awaitReady(PekkoNode pekko) throws InterruptedException {
+        if (!pekko.awaitReady(START_TIMEOUT)) {
+            throw new KontorException(
+                    Code.NOT_READY_IN_TIME,
+                    "the node is not ready after " + START_TIMEOUT.toSeconds() + " s: "
+                            + pekko.gateway().notReady() + "; see the log");
         }
     }
 
@@ -190,14 +215,17 @@ public final class KontorNode implements AutoCloseable {
     }
 
     // Each node of a cluster prunes the shards that it owns.
-    private static ScheduledExecutorService housekeeping(NodeConfig config, Store store) {
+    private static ScheduledExecutorService housekeeping(NodeConfig config, Store store, StoredPause pause) {
         var executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("housekeeping").factory());
-        executor.scheduleWithFixedDelay(() -> prune(config, store), 5, 60, TimeUnit.MINUTES);
+        executor.scheduleWithFixedDelay(() -> prune(config, store, pause), 5, 60, TimeUnit.MINUTES);
         return executor;
     }
 
-    private static void prune(NodeConfig config, Store store) {
+    private static void prune(NodeConfig config, Store store, StoredPause pause) {
+        if (pause.state().paused()) {
+            return;
+        }
         store.prune(Clock.systemUTC().instant().minus(config.retention())).whenComplete((pruned, failure) -> {
             if (failure != null) {
                 LOG.warn("old messages could not be deleted; retrying in an hour", failure);
@@ -205,6 +233,11 @@ public final class KontorNode implements AutoCloseable {
                 LOG.info("deleted {} messages older than {} with their runs", pruned, config.retention());
             }
         });
+    }
+
+    /** Whether the node is paused. */
+    public boolean isPaused() {
+        return pause.state().paused();
     }
 
     /** Returns the URL at which the node listens. */
@@ -248,6 +281,7 @@ public final class KontorNode implements AutoCloseable {
         LOG.info("stopping: no more messages are accepted");
         ingress.close();
         keys.close();
+        pause.close();
         try {
             // A node that has lost its cluster cannot finish anything.
             if (!lost().toCompletableFuture().isDone() && !pekko.awaitQuiet(config.shutdown())) {

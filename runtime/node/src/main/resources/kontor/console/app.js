@@ -17,6 +17,7 @@ import { Subscription, Webhooks } from "./webhooks.js";
 import { Tasks } from "./tasks.js";
 import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
+import { Abandoned, PauseBanner } from "./pause.js";
 import { Page } from "./ui.js";
 
 // Path, title, and the area of /auth/me that a caller needs for it; administer by default.
@@ -87,6 +88,8 @@ function page({ parts, query }) {
       return h(Releases);
     case "node":
       return h(NodePage);
+    case "abandoned":
+      return h(Abandoned);
     case "keys":
       return h(Keys);
     default:
@@ -123,6 +126,7 @@ function App() {
       h(Caller),
     ),
     h(Development),
+    h(PauseBanner),
     may("everything") ? h(EditProblems) : null,
     h("main", { id: "main", tabindex: -1 }, page(place)),
   );

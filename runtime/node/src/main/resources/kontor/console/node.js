@@ -1,4 +1,5 @@
 import { get } from "./api.js";
+import { may } from "./access.js";
 import { Failure, Page, State, Table, h, useLoad } from "./ui.js";
 
 async function node(signal) {
@@ -11,7 +12,7 @@ export function NodePage() {
   if (!data) return h(Page, { title: "Node" }, h(Failure, { error }));
   return h(
     Page,
-    { title: "Node", actions: [h(State, { state: data.health.status })] },
+    { title: "Node", actions: [h(State, { state: data.health.paused ? "paused" : data.health.status })] },
     h(Failure, { error }),
     Object.entries(data.health.notReady || {}).map(([part, why]) => h("p", { class: "failure", key: part }, `${part}: ${why}`)),
     h("h2", null, "Nodes and their shards"),
@@ -20,6 +21,7 @@ export function NodePage() {
       rows: data.cluster.items.map((one) => ({ key: one.address, cells: [h("code", null, one.address, one.self ? " (this one)" : ""), h(State, { state: one.state }), one.shards] })),
     }),
     h("p", { class: data.cluster.store.answers ? "faint" : "failure" }, `Store: ${data.cluster.store.kind}, ${data.cluster.store.answers ? "responding" : data.cluster.store.trouble}.`),
+    may("administer") ? h("p", null, h("a", { href: "#/abandoned" }, "The list of the last restore")) : null,
     h("h2", null, "Metrics of this node"),
     h(Table, {
       columns: [{ title: "Metric" }, { title: "Value", class: "right" }],

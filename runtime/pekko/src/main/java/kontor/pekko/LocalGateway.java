@@ -17,12 +17,14 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
+import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.ScheduleRow;
 import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine;
 import kontor.sdk.KontorException;
@@ -51,7 +53,27 @@ final class LocalGateway implements Gateway {
 
     @Override
     public CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait, boolean fresh) {
-        return submissions.submit(messages, wait, fresh);
+        return wait.isPositive() && node.isPaused()
+                ? submitWhilePaused(messages, wait, fresh)
+                : submissions.submit(messages, wait, fresh);
+    }
+
+    // Nobody waits for a run that is held: a caller who needs its answer is refused, any other is answered at once.
+    private CompletionStage<List<Admitted>> submitWhilePaused(List<Message> messages, Duration wait, boolean fresh) {
+        var model = node.model();
+        var held = messages.stream()
+                .map(Message::type)
+                .filter(type -> !PausedRules.carriesOut(model, type))
+                .toList();
+        for (var type : held) {
+            if (model.answering(type) != null) {
+                return CompletableFuture.failedStage(new KontorException(
+                        Code.NODE_PAUSED,
+                        "the node is paused, so no rule answers " + type
+                                + ". Nothing was stored; send it again after ./kontor resume"));
+            }
+        }
+        return submissions.submit(messages, held.isEmpty() ? wait : Duration.ZERO, fresh);
     }
 
     @Override
@@ -179,6 +201,11 @@ final class LocalGateway implements Gateway {
     @Override
     public AutoCloseable listen(Consumer<LoggedMessage> listener) {
         return node.feed().listen(listener);
+    }
+
+    @Override
+    public NodePause nodePause() {
+        return node.pause();
     }
 
     @Override

@@ -7,6 +7,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -29,6 +30,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param localShards the shard actors that are up on this node
  * @param traffic the limit on messages to other nodes
  * @param guard calls the functions of rules for the shards
+ * @param pause the pause of the node
  */
 record NodeContext(
         ActorSystem<?> system,
@@ -45,9 +47,14 @@ record NodeContext(
         Ownership ownership,
         LocalShards localShards,
         RemoteTraffic traffic,
-        Guard guard) {
+        Guard guard,
+        NodePause pause) {
     Model model() {
         return models.get();
+    }
+
+    boolean isPaused() {
+        return pause.state().paused();
     }
 
     int shardOf(String subject) {

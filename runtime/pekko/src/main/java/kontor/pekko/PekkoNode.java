@@ -19,6 +19,7 @@ import kontor.kernel.port.Connector;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
@@ -109,6 +110,19 @@ public final class PekkoNode implements AutoCloseable {
             @Nullable ClusterSettings cluster,
             Meters meters,
             Consumer<ActorSystem<?>> install) {
+        return start(model, store, connectors, settings, cluster, meters, NodePause.NONE, install);
+    }
+
+    /** Starts a node that follows a pause. */
+    public static PekkoNode start(
+            LiveModel model,
+            Store store,
+            Collection<? extends Connector> connectors,
+            NodeSettings settings,
+            @Nullable ClusterSettings cluster,
+            Meters meters,
+            NodePause pause,
+            Consumer<ActorSystem<?>> install) {
         if (settings.clustered() != (cluster != null)) {
             throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
         }
@@ -117,7 +131,7 @@ public final class PekkoNode implements AutoCloseable {
             install.accept(system);
             var membership = new Membership(system, cluster);
             membership.join();
-            var context = shards(system, model, store, byName(connectors), settings, meters);
+            var context = shards(system, model, store, byName(connectors), settings, meters, pause);
             var node = new PekkoNode(system, context, membership);
             node.watch();
             node.wake();
@@ -169,7 +183,8 @@ public final class PekkoNode implements AutoCloseable {
             Store store,
             Map<String, Connector> connectors,
             NodeSettings settings,
-            Meters meters) {
+            Meters meters,
+            NodePause pause) {
         var stamps = new LogicalClock();
         Futures.await(stamps.resume(store));
         // The region and the context refer to each other. No actor is created before the first message.
@@ -195,7 +210,8 @@ public final class PekkoNode implements AutoCloseable {
                 new Ownership(store, model.releases()),
                 new LocalShards(),
                 new RemoteTraffic(system),
-                new Guard(PlatformWorkers.SHARED)));
+                new Guard(PlatformWorkers.SHARED),
+                pause));
         return context.join();
     }
 

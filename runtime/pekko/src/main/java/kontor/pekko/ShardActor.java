@@ -88,6 +88,9 @@ final class ShardActor {
                 () -> ThreadLocalRandom.current().nextDouble(),
                 node.stamps(),
                 node.guard());
+        if (node.isPaused()) {
+            machine.pause();
+        }
         this.incarnation = new Incarnation(shard, settings.shards(), node.store(), this::enqueue);
         var localShard = new LocalShard(incarnation, shard, epoch, self, new LocalEntities(entities));
         this.runs = new RunExecutor(node, localShard);
@@ -187,6 +190,7 @@ final class ShardActor {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
         }
+        driver.setPaused(node.isPaused(), now);
         driver.handle(command, now);
         proceed();
         if (command instanceof ShardCommand.Nudge && !incarnation.isOver()) {

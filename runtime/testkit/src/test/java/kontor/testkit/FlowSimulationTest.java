@@ -45,6 +45,7 @@ import kontor.testkit.virtual.Witness;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import kontor.testkit.words.Tally.Hit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -98,11 +99,20 @@ class FlowSimulationTest {
 
     @Test
     void limitsHoldAndNothingIsStrandedWhateverHappens() {
+        simulate(SEEDS, false);
+    }
+
+    @Test
+    void limitsHoldWhenAPausedNodeIsResumed() {
+        simulate(SEEDS / 2, true);
+    }
+
+    private static void simulate(int count, boolean pauses) {
         var only = Long.getLong("kontor.seed");
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS)) : LongStream.of(only);
+        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", count)) : LongStream.of(only);
         seeds.forEach(seed -> {
             try {
-                new Life(seed).play();
+                new Life(seed).play(pauses);
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("seed " + seed + " fails (-Dkontor.seed=" + seed + "): " + e.getMessage(), e);
             }
@@ -119,6 +129,7 @@ class FlowSimulationTest {
         private final Set<String> executing = new HashSet<>();
         private final Set<String> begun = new HashSet<>();
         private final List<Instant> throttledStarts = new ArrayList<>();
+        private boolean paused;
 
         Life(long seed) {
             dice = new Dice(seed);
@@ -133,7 +144,7 @@ class FlowSimulationTest {
             return call.request();
         }
 
-        void play() {
+        void play(boolean pauses) {
             for (int i = 20 + random.nextInt(60); i > 0; i--) {
                 switch (random.nextInt(16)) {
                     case 0 -> node.advance(Duration.ofSeconds(random.nextInt(400)));
@@ -146,11 +157,27 @@ class FlowSimulationTest {
                     default -> submit();
                 }
                 node.work(random.nextInt(40));
+                if (pauses && random.nextInt(8) == 0) {
+                    togglePause();
+                }
+            }
+            if (paused) {
+                togglePause();
             }
             dice.calm();
             setClocks(0);
             node.advance(Duration.ofDays(3));
             checkEnd();
+        }
+
+        // A pause is longer than a throttle's period. It begins with a start, so that no attempt is under way.
+        private void togglePause() {
+            node.advance(paused ? PERIOD.multipliedBy(3) : Duration.ZERO);
+            paused = !paused;
+            node.setPaused(paused);
+            if (paused) {
+                node.crash();
+            }
         }
 
         private void setClocks(int seconds) {
@@ -176,6 +203,11 @@ class FlowSimulationTest {
                         open.get(random.nextInt(open.size())).id(),
                         Operation.values()[random.nextInt(Operation.values().length)]);
             }
+        }
+
+        @Override
+        public void called(Call call, @Nullable JsonNode answer, Instant at) {
+            assertThat(paused).as("a call while the node is paused").isFalse();
         }
 
         @Override

@@ -98,6 +98,12 @@ final class Simulation implements Witness {
 
     private final List<Event<Tally.Hit>> verbs;
 
+    private boolean pauses;
+    private boolean paused;
+
+    /** Whether the node has started paused, so that no earlier attempt is under way. */
+    private boolean still;
+
     Simulation(Model model, long seed) {
         this(model, seed, VERBS);
     }
@@ -118,17 +124,38 @@ final class Simulation implements Witness {
         return call.request();
     }
 
+    /** Lets the node be paused and resumed now and then. */
+    Simulation withPauses() {
+        pauses = true;
+        return this;
+    }
+
     void run() {
         // The schedule begins by the true time.
         node.advance(Duration.ofMinutes(9));
         int actions = 10 + random.nextInt(60);
         for (int i = 0; i < actions; i++) {
             act();
+            if (pauses && random.nextInt(8) == 0) {
+                setPaused(!paused);
+            }
+        }
+        if (paused) {
+            setPaused(false);
         }
         dice.calm();
         setClocks(Duration.ZERO);
         // A wait of three hours may have begun a day ahead.
         node.advanceTo(START.plus(Duration.ofHours(dice.clocksJump() ? 33 : 9)).plusSeconds(300));
+    }
+
+    private void setPaused(boolean next) {
+        paused = next;
+        node.setPaused(next);
+        still = next && random.nextBoolean();
+        if (still) {
+            node.crash();
+        }
     }
 
     private void act() {
@@ -226,6 +253,7 @@ final class Simulation implements Witness {
 
     @Override
     public void called(Call call, com.fasterxml.jackson.databind.@Nullable JsonNode answer, Instant at) {
+        assertThat(still).as("a call while the node is paused").isFalse();
         assertThat(attempts).as("calls whose attempt is durable").contains(call.key());
         transcript.called(call, answer, at);
     }
@@ -238,6 +266,9 @@ final class Simulation implements Witness {
     @Override
     public void wrote(Write write, Instant at) {
         transcript.wrote(write, at);
+        assertThat(still && isWork(write))
+                .as("work while the node is paused: %s", write)
+                .isFalse();
         Write.entitiesOf(write).forEach(stored -> effects.add(stored.event().key()));
         if (write instanceof ShardRecord record) {
             for (var event : record.events()) {
@@ -253,6 +284,12 @@ final class Simulation implements Witness {
                 }
             }
         }
+    }
+
+    private static boolean isWork(Write write) {
+        return !Write.entitiesOf(write).isEmpty()
+                || (write instanceof ShardRecord record
+                        && record.events().stream().anyMatch(ShardEvent.Ticked.class::isInstance));
     }
 
     private void stepped(String run, StepRecord step) {

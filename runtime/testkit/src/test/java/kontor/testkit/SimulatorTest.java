@@ -33,6 +33,13 @@ class SimulatorTest {
     }
 
     @Test
+    void aPausedNodeDoesNothingAndAfterwardsEverythingOnce() {
+        var only = Long.getLong("kontor.seed");
+        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS / 5)) : LongStream.of(only);
+        seeds.parallel().forEach(seed -> simulate(seed, new Simulation(MODEL, seed).withPauses()));
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 0; seed < 5; seed++) {
             assertThat(simulate(seed)).isEqualTo(simulate(seed)).isNotEqualTo(simulate(seed + 1));

@@ -44,6 +44,8 @@ public final class Commands {
                 new BackupCommand(),
                 new RestoreCommand(),
                 new AfterRestoreCommand(),
+                new AbandonedCommand(),
+                new ResumeCommand(),
                 new RebuildCommand(),
                 new SchemaCommand(),
                 new DoctorCommand(),

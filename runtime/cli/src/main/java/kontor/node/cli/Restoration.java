@@ -18,6 +18,7 @@ import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.DeployedModel;
+import kontor.node.restore.AfterRestore;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -87,9 +88,37 @@ final class Restoration {
     Result restore(@Nullable Instant at) throws IOException {
         try {
             var keys = keysOfNode();
-            return check(build(at, keys), keys);
+            var result = check(build(at, keys), keys);
+            if (result.problems().isEmpty()) {
+                result.remarks().addAll(pause(result.restored()));
+            }
+            return result;
         } finally {
             progress.clear();
+        }
+    }
+
+    /** Pauses the restored store, with the list of what has happened since its moment. Returns that list in short. */
+    private List<String> pause(Restored restored) {
+        var lines = new ArrayList<String>();
+        try (var abandoned = restored.isNewest() ? null : abandoned(lines);
+                var store = open(folder(), restored)) {
+            lines.addAll(AfterRestore.record(store, abandoned, restored.moment()));
+        }
+        return lines;
+    }
+
+    // Damage after the restored moment is a common reason for restoring that moment, and must not prevent it.
+    private @Nullable JournalStore abandoned(List<String> remarks) {
+        var folder = work.resolve("abandoned");
+        try {
+            progress.done("reading what has happened since");
+            var last = backup.salvage(place, folder, progress::update);
+            remarks.add("The abandoned timeline can be read up to " + last.moment() + ".");
+            return open(folder, last);
+        } catch (KontorException e) {
+            remarks.add("The abandoned timeline cannot be read, so its calls and revoked keys are not known: " + e);
+            return null;
         }
     }
 

@@ -34,6 +34,11 @@ public final class RunCommand implements Callable<Integer> {
               curl -s URL/db             # what they store; the console is at URL/
             """;
 
+    private static final String WHILE_PAUSED = """
+              ./kontor abandoned --url URL   # after a restore: the calls that may be repeated
+              ./kontor resume --url URL
+            """;
+
     /** The exit code when the cluster has continued without this node. */
     private static final int LOST = 4;
 
@@ -47,6 +52,12 @@ public final class RunCommand implements Callable<Integer> {
             names = "--allow-lost-rules",
             description = "Start even if open runs belong to removed rules; those runs stay blocked.")
     private boolean allowLostRules;
+
+    @Option(
+            names = "--paused",
+            description = "Run no rule, schedule or delivery until ./kontor resume, also after a restart and on the"
+                    + " other nodes of a cluster.")
+    private boolean paused;
 
     @Override
     public Integer call() throws Exception {
@@ -65,7 +76,7 @@ public final class RunCommand implements Callable<Integer> {
                             StartUpCache.announce();
                         },
                         "stop"));
-        try (var node = KontorNode.start(config, businesses)) {
+        try (var node = paused ? KontorNode.startPaused(config, businesses) : KontorNode.start(config, businesses)) {
             node.lost().thenAccept(why -> {
                 lost.set(why);
                 stop.countDown();
@@ -99,17 +110,19 @@ public final class RunCommand implements Callable<Integer> {
     private static void printBanner(KontorNode node, Businesses businesses) {
         var url = node.url();
         var madeUp = String.join(", ", node.config().http().madeUp());
+        var hints = businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND;
         System.out.println("""
 
                 Kontor runs at %1$s
                 Data folder:   %2$s
-                %4$s
+                %4$s%5$s
                 Try:
                 %3$s""".formatted(
                 url,
                 node.config().data().toAbsolutePath().normalize(),
-                (businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND).replace("URL", url),
-                madeUp.isEmpty() ? "" : "Simulated:     " + madeUp + " (KONTOR_ENV=production refuses them)\n"));
+                (node.isPaused() ? WHILE_PAUSED : hints).replace("URL", url),
+                madeUp.isEmpty() ? "" : "Simulated:     " + madeUp + " (KONTOR_ENV=production refuses them)\n",
+                node.isPaused() ? "Paused:        no rule, schedule or delivery runs until ./kontor resume\n" : ""));
         System.out.flush();
     }
 }

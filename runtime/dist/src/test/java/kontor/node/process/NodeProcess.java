@@ -44,6 +44,7 @@ final class NodeProcess implements AutoCloseable {
     private final List<String> flags;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Patience.USUAL).build();
+    private List<String> options = List.of();
     private Process process;
     /** The length of the log before the last launch. */
     private int earlierLog;
@@ -130,6 +131,7 @@ final class NodeProcess implements AutoCloseable {
                 folder.resolve("data").toString(),
                 "--port",
                 Integer.toString(port)));
+        command.addAll(options);
         businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
         var builder = new ProcessBuilder(
                         environment.containsKey("KONTOR_CLUSTER_SEEDS") ? command : LowPriority.of(command))
@@ -206,6 +208,13 @@ final class NodeProcess implements AutoCloseable {
     void restart() throws IOException {
         relaunch();
         awaitReady();
+    }
+
+    /** Like {@link #restart}, with more options of {@code run} for this start. */
+    void restartWith(String... more) throws IOException {
+        options = List.of(more);
+        restart();
+        options = List.of();
     }
 
     /** Starts the process again on the same folder and port, and does not wait for it. */

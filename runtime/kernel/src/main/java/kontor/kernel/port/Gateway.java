@@ -24,7 +24,7 @@ public interface Gateway {
      * ended or the wait has timed out. The messages must have passed {@code Admission}.
      *
      * <p>Fails with a {@link kontor.sdk.KontorException}: KON-1409 (same identity with another body), KON-1503
-     * (overloaded) or KON-1504 (too many callers are waiting).
+     * (overloaded), KON-1504 (too many callers are waiting) or KON-3740 (the node is paused, and cannot answer).
      */
     default CompletionStage<List<Admitted>> submit(List<Message> messages, Duration wait) {
         return submit(messages, wait, false);
@@ -104,6 +104,11 @@ public interface Gateway {
     /** Returns a new guard, for calling the tests of rules outside a shard. */
     default Guard newGuard() {
         return Guard.INLINE;
+    }
+
+    /** Returns the pause of this node and of all others on its store. */
+    default NodePause nodePause() {
+        return NodePause.NONE;
     }
 
     /** The nodes, this one first. */

@@ -33,9 +33,9 @@ final class AdmittedRuns {
         ending.remove(run);
     }
 
-    /** Reads the runs for which the window has room. */
-    void read(Out out) {
-        while (!toExecute.isEmpty()) {
+    /** Reads the runs for which the window has room; during a pause only those that end without executing. */
+    void read(boolean isPaused, Out out) {
+        while (!isPaused && !toExecute.isEmpty()) {
             var run = toExecute.removeFirst();
             if (executing.size() < WINDOW) {
                 executing.add(run);

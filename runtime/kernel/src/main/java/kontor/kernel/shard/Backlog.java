@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import kontor.kernel.port.Store.Due;
@@ -28,6 +29,7 @@ final class Backlog {
     private final int window;
     private final Deque<Due> waiting = new ArrayDeque<>();
     private final Set<String> begun = new HashSet<>();
+    private final Set<Due> deferred = new LinkedHashSet<>();
     private int sinceNudge;
     private int stalled;
     private int overdue;
@@ -38,6 +40,16 @@ final class Backlog {
 
     void add(Due due) {
         waiting.add(due);
+    }
+
+    /** Sets an item aside until the node is resumed. */
+    void defer(Due due) {
+        deferred.add(due);
+    }
+
+    void addDeferred() {
+        waiting.addAll(deferred);
+        deferred.clear();
     }
 
     /**

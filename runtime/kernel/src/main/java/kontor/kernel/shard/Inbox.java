@@ -27,6 +27,9 @@ final class Inbox {
     /** The type of a tick's message. */
     private static final String TICK = "kontor.tick";
 
+    /** A paused shard takes this fraction of its runs, so that there is room for the writes of the people who resume it. */
+    private static final int PAUSED_FRACTION = 5;
+
     private final ShardContext context;
     private final RunWaiters waiters;
     private final OpenPages pages;
@@ -53,7 +56,7 @@ final class Inbox {
             var seen = submit.once() ? null : recent.get(given.identity());
             if (seen != null) {
                 results.refused(seen.equals(given.hash()) ? new Result.Duplicate(given) : new Result.Conflict(given));
-            } else if (full) {
+            } else if (full || isFullWhilePaused(given)) {
                 results.refused(new Result.Full(given));
             } else {
                 if (!submit.once()) {
@@ -65,6 +68,12 @@ final class Inbox {
             }
         }
         results.done(out);
+    }
+
+    private boolean isFullWhilePaused(Message given) {
+        return context.isPaused()
+                && runs.size() > maxRuns / PAUSED_FRACTION
+                && !PausedRules.carriesOut(context.model(), given.type());
     }
 
     void nudge() {

@@ -49,6 +49,6 @@ final class Notices {
 
     /** Reads as many of the runs as there is room for. */
     void read(Out out) {
-        reads.read(out);
+        reads.read(false, out);
     }
 }

@@ -93,6 +93,12 @@ final class Passes {
         if (pass.status() != Status.ADMITTED) {
             return false;
         }
+        if (context.holds(loaded.run.rule())) {
+            // Its permits stay unused. A throttle would otherwise give out more, and all those runs would start
+            // together.
+            passes.due(pass, out);
+            return false;
+        }
         var kept = pass.route().stream().filter(stage -> stage.period() == null).toList();
         passes.release(pass, kept, true, now, out);
         passes.save(pass.holding(kept, Status.EXECUTING), out);
@@ -330,7 +336,7 @@ final class Passes {
         }
         setTimer(gates.nextDue(), out);
         setTimer(askers.nextDue(), out);
-        admitted.read(out);
+        admitted.read(context.isPaused(), out);
     }
 
     private void setTimer(@Nullable Instant due, Out out) {

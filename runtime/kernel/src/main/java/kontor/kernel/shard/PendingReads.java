@@ -46,6 +46,11 @@ final class PendingReads {
         backlog.add(new Due(Instant.MIN, run, null));
     }
 
+    /** Reads a run again when the node is resumed. */
+    void defer(String run) {
+        backlog.defer(new Due(Instant.MIN, run, null));
+    }
+
     /** Returns whether a finished read shows the run's current state. A stale read is repeated. */
     boolean isCurrent(String run, Out out) {
         var read = reads.get(run);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
@@ -29,6 +30,9 @@ final class Runs {
     private final Turns turns = new Turns();
     private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
     private final Set<String> blocked = new LinkedHashSet<>();
+    /** The runs in memory whose turn has come while the node is paused. */
+    private final Set<String> held = new LinkedHashSet<>();
+
     private long tokens;
     private int executing;
 
@@ -53,7 +57,7 @@ final class Runs {
         return loadedRuns.size();
     }
 
-    /** How many runs have a thread; the others in memory wait for their turn. */
+    /** How many runs have a thread; the others in memory wait for their turn, or for the end of a pause. */
     int executing() {
         return executing;
     }
@@ -112,9 +116,19 @@ final class Runs {
     }
 
     private void start(LoadedRun loaded, Out out) {
+        if (context.holds(loaded.run.rule())) {
+            held.add(loaded.run.id());
+            return;
+        }
         loaded.token = ++tokens;
         executing++;
         out.effect(new Effect.Start(loaded.ticket(), loaded.token));
+    }
+
+    /** Starts the runs that the pause has held. */
+    void startHeld(Out out) {
+        held.forEach(run -> start(Objects.requireNonNull(loadedRuns.get(run)), out));
+        held.clear();
     }
 
     // --- leaving
@@ -163,6 +177,7 @@ final class Runs {
 
     private void unload(LoadedRun loaded) {
         loadedRuns.remove(loaded.run.id());
+        held.remove(loaded.run.id());
         backlog.finished(loaded.run.id());
         if (loaded.token > 0) {
             executing--;

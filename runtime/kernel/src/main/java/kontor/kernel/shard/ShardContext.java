@@ -5,7 +5,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
 
-/** The values that all parts of one shard share. Only the release changes. */
+/** The values that all parts of one shard share. Only the release and the pause change. */
 final class ShardContext {
     private final int shard;
     private final int shards;
@@ -13,6 +13,7 @@ final class ShardContext {
     private final LogicalClock clock;
     private final Guard guard;
     private Model model;
+    private boolean paused;
 
     ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
         this.shard = shard;
@@ -37,6 +38,19 @@ final class ShardContext {
 
     void deploy(Model next) {
         model = next;
+    }
+
+    boolean isPaused() {
+        return paused;
+    }
+
+    void setPaused(boolean next) {
+        paused = next;
+    }
+
+    /** Whether the runs of a rule must wait until the node is resumed. */
+    boolean holds(String rule) {
+        return paused && PausedRules.holds(rule);
     }
 
     /** Draws a number from 0 to 1. */

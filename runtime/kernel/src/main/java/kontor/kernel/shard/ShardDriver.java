@@ -111,6 +111,15 @@ public final class ShardDriver {
         return isNew;
     }
 
+    /** Follows the pause of the node. */
+    public void setPaused(boolean paused, Instant now) {
+        if (paused) {
+            machine.pause();
+        } else if (!stopping && machine.isPaused()) {
+            machine.resume(now, decided);
+        }
+    }
+
     private static @Nullable Object callerOf(ShardCommand command) {
         return switch (command) {
             case ShardCommand.Submit submit -> submit.waiter();

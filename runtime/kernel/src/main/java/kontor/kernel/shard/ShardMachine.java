@@ -169,6 +169,24 @@ public final class ShardMachine {
         beginDue(now, out);
     }
 
+    /** Holds the rules, timers and ticks: runs are accepted, and none begins an attempt. It may precede the recovery. */
+    public void pause() {
+        context.setPaused(true);
+    }
+
+    boolean isPaused() {
+        return context.isPaused();
+    }
+
+    /** Ends a pause. For timers and ticks it was like a time in which the shard was down. */
+    void resume(Instant now, Out out) {
+        context.setPaused(false);
+        runs.startHeld(out);
+        backlog.addDeferred();
+        ticks.recover(now, out);
+        beginDue(now, out);
+    }
+
     /** Handles a command, and adds the decisions to {@code out}. */
     public void handle(ShardCommand command, Instant now, Out out) {
         switch (command) {
@@ -236,7 +254,9 @@ public final class ShardMachine {
         out.boundary();
         passes.proceed(now, out);
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
-            if (due.message() != null) {
+            if (due.message() != null && context.isPaused()) {
+                backlog.defer(due);
+            } else if (due.message() != null) {
                 outbox.undelay(due.message(), now, out);
                 out.boundary();
             } else if (due.run() != null && !runs.isLoaded(due.run())) {

@@ -124,6 +124,8 @@ final class SuspendedRuns {
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
                 Runs.timer(run, out);
+            } else if (context.holds(run.rule())) {
+                reads.defer(run.id());
             } else {
                 endPause(active, Moment.of(now), out);
             }

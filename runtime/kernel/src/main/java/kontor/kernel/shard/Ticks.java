@@ -152,6 +152,7 @@ final class Ticks {
                 .toList();
     }
 
+    /** Runs the ticks that were missed while the shard was down or paused, and sets the timers. */
     void recover(Instant now, Out out) {
         recovered = true;
         retire(out);
@@ -172,10 +173,13 @@ final class Ticks {
         var times = schedule.ticks.cron().text();
         if (schedule.last == null) {
             begin(schedule, now, out);
+        } else if (context.isPaused()) {
+            return;
         } else if (schedule.stored == null || schedule.stored.equals(times)) {
             missed(schedule, now, out);
             if (schedule.stored == null) {
                 out.event(new ShardEvent.Scheduled(schedule.rule, times, null));
+                schedule.stored = times;
             }
         } else {
             change(schedule, schedule.stored, now, out);
@@ -187,7 +191,8 @@ final class Ticks {
     /** Ticks count from now on. */
     private static void begin(Schedule schedule, Instant now, Out out) {
         schedule.reach(now);
-        out.event(new ShardEvent.Scheduled(schedule.rule, schedule.ticks.cron().text(), now));
+        schedule.stored = schedule.ticks.cron().text();
+        out.event(new ShardEvent.Scheduled(schedule.rule, schedule.stored, now));
     }
 
     // Only a time that is in both the old and the new schedule can have been missed.
@@ -243,7 +248,7 @@ final class Ticks {
     /** Handles the timer of a rule's tick. */
     void due(String rule, Instant now, Out out) {
         var schedule = schedules.get(rule);
-        if (schedule == null || schedule.last == null) {
+        if (schedule == null || schedule.last == null || context.isPaused()) {
             return;
         }
         if (!schedule.paused) {
@@ -334,8 +339,8 @@ final class Ticks {
         schedule.open = null;
         var waiting = schedule.waiting;
         schedule.waiting = null;
-        // If the run ends during recovery, recover() finds the ticks that are due.
-        if (schedule.paused || !recovered) {
+        // If the run ends during recovery or a pause of the node, recover() finds the ticks that are due.
+        if (schedule.paused || !recovered || context.isPaused()) {
             return;
         }
         if (waiting != null) {

@@ -3,6 +3,7 @@ package kontor.node.restore;
 import static kontor.kernel.port.Futures.await;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -75,6 +76,15 @@ public final class Timelines {
         record(_ -> "as you say");
     }
 
+    /**
+     * Begins a new timeline in a store that a restore is making, and that no node uses. It names no witness, so the
+     * first start may be in any folder.
+     */
+    static void begin(JournalStore store, Instant now) {
+        var start = next(store, last(store.plain()), true, now);
+        Journals.append(store.plain(), NAME, start.number(), Wire.write(start, Start.class));
+    }
+
     /** Returns how a restore shows, or null if nothing shows one. */
     private @Nullable String evidence(@Nullable Start last) {
         var copiedAt = await(store.copiedAt());
@@ -99,24 +109,29 @@ public final class Timelines {
         while (true) {
             var last = last(store.plain());
             var now = clock.instant();
-            var timeline = last == null ? new Timeline(now, List.of()) : last.timeline();
             var reason = evidence.apply(last);
             if (reason != null) {
                 // Before the record, so that a crash repeats the warning rather than loses it.
                 new RestoreWarning(store, keys, now).lines(reason).forEach(warn);
-                timeline = timeline.after(new Timeline.Restore(randomMark(), await(store.lastPosition()), now));
             }
-            var start = new Start(
-                    last == null ? randomMark() : last.store(),
-                    last == null ? 1 : last.number() + 1,
-                    now,
-                    timeline,
-                    await(store.copiedAt()),
-                    List.of());
-            if (append(start, last == null || reason != null)) {
+            if (append(next(store, last, reason != null, now), last == null || reason != null)) {
                 return;
             }
         }
+    }
+
+    private static Start next(JournalStore store, @Nullable Start last, boolean isRestored, Instant now) {
+        var timeline = last == null ? new Timeline(now, List.of()) : last.timeline();
+        if (isRestored) {
+            timeline = timeline.after(new Timeline.Restore(randomMark(), await(store.lastPosition()), now));
+        }
+        return new Start(
+                last == null ? randomMark() : last.store(),
+                last == null ? 1 : last.number() + 1,
+                now,
+                timeline,
+                await(store.copiedAt()),
+                List.of());
     }
 
     /** Returns false if another node has taken the number. */

@@ -107,6 +107,9 @@ class RepliesTest {
         subscriptions();
         var plain = "/rules /figures /cluster /releases /verify /health/alive /health/ready /auth /auth/me /roles";
         Stream.of(plain.split(" ")).forEach(RepliesTest::get);
+        get("/pause");
+        get("/abandoned");
+        post("/resume", "");
         call(operator, "GET /rules", "");
         post("/mcp", "{'jsonrpc':'2.0','id':1,'method':'ping'}");
         post("/mcp", "{'jsonrpc':'2.0','id':'a','method':'tools/call','params':{'name':'nothing'}}");

@@ -33,6 +33,7 @@ public final class VirtualNode {
     private final VirtualMatcher waits;
 
     private long epoch;
+    private boolean paused;
 
     /**
      * The dimensions of a node.
@@ -190,6 +191,16 @@ public final class VirtualNode {
         var operated = new Operated();
         shardOf(rule).tell(new ShardCommand.Pause(rule, paused, operated));
         return operated;
+    }
+
+    /** Pauses or resumes the whole node. Each shard notices with its next command, and a pause outlasts crashes. */
+    public void setPaused(boolean next) {
+        paused = next;
+        shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
+    }
+
+    boolean isPaused() {
+        return paused;
     }
 
     // --- time

@@ -215,6 +215,9 @@ final class VirtualShard implements ShardDriver.Host {
         var snapshot = context.join(context.store.shard(number, horizon));
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
+        if (node.isPaused()) {
+            machine.pause();
+        }
         driver = new ShardDriver(machine, snapshot, epoch, moment(), this);
         driver.flush();
         step();
@@ -275,6 +278,7 @@ final class VirtualShard implements ShardDriver.Host {
         stepping = false;
         int size = Math.clamp(context.chance.batch(inbound.size()), 1, inbound.size());
         var now = moment();
+        driver().setPaused(node.isPaused(), now);
         for (int i = 0; i < size; i++) {
             var command = inbound.remove();
             if (command instanceof ShardCommand.Acknowledged) {

@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.NodePause;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
+import kontor.node.restore.StoredPause;
+import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -47,10 +50,23 @@ final class StoreChecks {
             var checks = new ArrayList<>(configured.examine(config.site()));
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
+            checks.addAll(pause(store));
             return checks;
         } catch (KontorException e) {
             return configured.explain(e);
         }
+    }
+
+    private static List<Diagnosis> pause(JournalStore store) {
+        var state = new StoredPause(store, PekkoNode.CLOCK).state();
+        if (!state.paused()) {
+            return List.of();
+        }
+        var cause = state.cause() == NodePause.Cause.RESTORE ? "a restore" : "./kontor run --paused";
+        return List.of(Diagnosis.note(
+                "pause",
+                "paused by " + cause + " at " + state.since() + ": no rule, schedule or delivery runs",
+                "start the node, then ./kontor resume; see docs/after-restore.md"));
     }
 
     private Diagnosis integrity(JournalStore store) {

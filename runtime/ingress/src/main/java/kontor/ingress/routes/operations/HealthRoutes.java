@@ -27,7 +27,10 @@ public final class HealthRoutes {
     private final PrometheusMetrics metrics;
 
     @Schema(name = "Health")
-    record Health(Status status, @Omitted @Nullable ObjectNode notReady) {}
+    record Health(
+            Status status,
+            @Omitted @Nullable ObjectNode notReady,
+            @Omitted @Nullable Boolean paused) {}
 
     enum Status {
         UP,
@@ -44,6 +47,12 @@ public final class HealthRoutes {
                 "store.trouble",
                 "1 while the store takes no writes",
                 () -> context.store().trouble() == null ? 0 : 1);
+        metrics.gauge("paused", "1 while the node is paused, and runs no rules", () -> isPaused() ? 1 : 0);
+    }
+
+    // A paused node is ready: a load balancer must let people reach its console.
+    private boolean isPaused() {
+        return context.gateway().nodePause().state().paused();
     }
 
     public List<Route> routes() {
@@ -61,7 +70,7 @@ public final class HealthRoutes {
     }
 
     private static Reply alive() {
-        return Reply.json(200, new Health(Status.UP, null)).with(HeaderNames.CACHE_CONTROL, "no-store");
+        return Reply.json(200, new Health(Status.UP, null, null)).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 
     private Map<String, String> notReady() {
@@ -78,7 +87,8 @@ public final class HealthRoutes {
 
     private Reply ready() {
         var notReady = notReady();
-        var body = new Health(notReady.isEmpty() ? Status.UP : Status.DOWN, (ObjectNode) Json.of(notReady));
+        var body = new Health(
+                notReady.isEmpty() ? Status.UP : Status.DOWN, (ObjectNode) Json.of(notReady), isPaused() ? true : null);
         return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 

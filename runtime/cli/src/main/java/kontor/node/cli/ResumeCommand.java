@@ -1,0 +1,51 @@
+package kontor.node.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Meters;
+import kontor.node.OpenStore;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.restore.StoredPause;
+import kontor.pekko.PekkoNode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Ends the pause of a node. */
+@Command(
+        name = "resume",
+        description = {
+            "Let a paused node run its rules, schedules and deliveries, and all other nodes of its cluster.",
+            "",
+            "After a restore read ./kontor abandoned first. With --data or --conf it changes the store itself: that of a"
+                    + " stopped node, or of a cluster. Doing it twice does no harm."
+        },
+        footer = {"", "Example: ./kontor resume"})
+final class ResumeCommand extends NodeCommand {
+    @Mixin
+    private final FolderOptions folder = new FolderOptions();
+
+    @Override
+    int run(NodeClient client) {
+        var state = usesStore(folder) ? inStore() : client.post(ApiPath.of("resume"));
+        if (json()) {
+            printJson(state);
+        } else {
+            out().println(
+                            state.hasNonNull("since")
+                                    ? "resumed at " + state.get("since").asText()
+                                    : "it was not paused");
+        }
+        return ExitCode.OK;
+    }
+
+    private JsonNode inStore() {
+        var config = folder.config();
+        if (!config.store().exists(config.site())) {
+            throw usage("there is no store in " + config.data().toAbsolutePath() + "; name its folder with --data");
+        }
+        try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
+            return Json.of(new StoredPause(store, PekkoNode.CLOCK).resume(null));
+        }
+    }
+}

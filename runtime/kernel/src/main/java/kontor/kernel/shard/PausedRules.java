@@ -1,0 +1,26 @@
+package kontor.kernel.shard;
+
+import java.util.Set;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.WriteRule;
+import kontor.kernel.webhook.SubscriptionRules;
+
+/**
+ * The rules that a paused node holds: all but the two that carry out a person's changes to entities and subscriptions.
+ * Those call nothing outside, and the runs that they cause are held. Internal to the runtime.
+ */
+public final class PausedRules {
+    private static final Set<String> RUNNING = Set.of(WriteRule.NAME, SubscriptionRules.PREFIX + "manage");
+
+    private PausedRules() {}
+
+    static boolean holds(String rule) {
+        return !RUNNING.contains(rule);
+    }
+
+    /** Whether a paused node carries out the messages of a type. */
+    public static boolean carriesOut(Model model, String type) {
+        var rule = model.answering(type);
+        return rule != null && !holds(rule.name());
+    }
+}

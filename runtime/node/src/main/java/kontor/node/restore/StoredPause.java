@@ -1,0 +1,142 @@
+package kontor.node.restore;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import kontor.kernel.message.Wire;
+import kontor.kernel.port.NodePause;
+import kontor.node.internal.Journals;
+import kontor.pekko.PekkoNode;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the pause in the store's journal, so that it outlasts the process and holds for every node. Each change is an
+ * entry, which only one node can append.
+ */
+public final class StoredPause implements NodePause, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredPause.class);
+    private static final String NAME = "kontor|pause";
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final int PAGE = 100;
+
+    private final PlainJournal journal;
+    private final AbandonedList list;
+    private final InstantSource clock;
+    private volatile State state = State.NEVER;
+    private volatile @Nullable Thread follower;
+    private long number;
+
+    /** Reads the pause. Blocks. */
+    public StoredPause(JournalStore store, InstantSource clock) {
+        this.journal = store.plain();
+        this.list = new AbandonedList(store);
+        this.clock = clock;
+        read();
+    }
+
+    /** Returns the pause of a starting node, which follows the other nodes if there are any. Blocks. */
+    public static StoredPause ofNode(JournalStore store, boolean startsPaused, boolean clustered) {
+        var pause = new StoredPause(store, PekkoNode.CLOCK);
+        if (startsPaused) {
+            pause.pause(Cause.START);
+        }
+        if (pause.state.paused()) {
+            LOG.warn(
+                    "{} the node is paused: no rule, schedule or delivery runs until ./kontor resume",
+                    Code.NODE_PAUSED);
+        }
+        if (clustered) {
+            pause.follow();
+        }
+        return pause;
+    }
+
+    @Override
+    public State state() {
+        return state;
+    }
+
+    /** Pauses the store. Blocks. */
+    void pause(Cause cause) {
+        change(new State(true, cause, clock.instant(), null));
+    }
+
+    @Override
+    public State resume(@Nullable String by) {
+        return change(new State(false, null, clock.instant(), by));
+    }
+
+    @Override
+    public Listing abandoned(long after, int limit) {
+        return list.read(after, limit);
+    }
+
+    private synchronized State change(State next) {
+        read();
+        while (changes(next)) {
+            if (Journals.tryAppend(journal, NAME, number + 1, Wire.write(next, State.class))) {
+                number++;
+                state = next;
+                break;
+            }
+            read();
+        }
+        return state;
+    }
+
+    // A paused start on a restored store keeps the restore as the cause.
+    private boolean changes(State next) {
+        return state.paused() != next.paused() || next.cause() == Cause.RESTORE;
+    }
+
+    private synchronized void read() {
+        for (int count = PAGE; count == PAGE; ) {
+            var later = await(journal.read(NAME, number + 1, Long.MAX_VALUE, PAGE));
+            count = later.size();
+            if (count > 0) {
+                state = Wire.read(later.getLast().payload().bytes(), State.class);
+                number = later.getLast().sequence();
+            }
+        }
+    }
+
+    /** Follows the changes that other nodes make, until closed. */
+    private void follow() {
+        follower = Thread.ofVirtual().name("pause").start(() -> {
+            try {
+                while (true) {
+                    Thread.sleep(POLL);
+                    refresh();
+                }
+            } catch (InterruptedException e) {
+                LOG.debug("the pause is not followed any further");
+            }
+        });
+    }
+
+    private void refresh() {
+        var before = state;
+        try {
+            read();
+        } catch (RuntimeException e) {
+            LOG.debug("the pause cannot be read; it stays as it is in the meantime", e);
+        }
+        if (state.paused() != before.paused()) {
+            LOG.info(state.paused() ? "another node has paused the cluster" : "the cluster is resumed");
+        }
+    }
+
+    @Override
+    public void close() {
+        var thread = follower;
+        if (thread != null) {
+            thread.interrupt();
+        }
+    }
+}
