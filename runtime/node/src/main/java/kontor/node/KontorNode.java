@@ -25,6 +25,7 @@ import kontor.kernel.port.Spans;
 import kontor.kernel.port.Store;
 import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.NodePresence;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
 import kontor.node.restore.RevokedApiKeys;
@@ -57,6 +58,7 @@ public final class KontorNode implements AutoCloseable {
     private final Keys keys;
     private final NodeWebhooks webhooks;
     private final StoredPause pause;
+    private final NodePresence presence;
     private boolean closed;
 
     private KontorNode(
@@ -68,6 +70,7 @@ public final class KontorNode implements AutoCloseable {
             Deployments deployments,
             NodeWebhooks webhooks,
             Spans spans,
+            NodePresence presence,
             Keys keys,
             StoredPause pause) {
         this.pause = pause;
@@ -75,6 +78,7 @@ public final class KontorNode implements AutoCloseable {
         this.webhooks = webhooks;
         this.deployments = deployments;
         this.spans = spans;
+        this.presence = presence;
         this.config = config;
         this.store = store;
         this.pekko = pekko;
@@ -119,6 +123,8 @@ public final class KontorNode implements AutoCloseable {
         var store = OpenStore.ofNode(config, meters);
         var opened = new ArrayDeque<Runnable>(List.of(store::close));
         try {
+            var presence = NodePresence.announce(store);
+            opened.push(presence::close);
             var keys = JournalKeyRing.keysOfNode(config, store);
             new Timelines(store, keys::ring, config.data(), PekkoNode.CLOCK, LOG::warn).start();
             var embedder = new MiniLm();
@@ -157,6 +163,7 @@ public final class KontorNode implements AutoCloseable {
                     deployments,
                     webhooks,
                     spans,
+                    presence,
                     cluster == null ? keys : keys.follow(),
                     pause);
         } catch (RuntimeException | InterruptedException e) {
@@ -265,7 +272,9 @@ public final class KontorNode implements AutoCloseable {
      * restarted.
      */
     public CompletionStage<String> lost() {
-        return pekko.lost().applyToEither(deployments.lost(), Function.identity());
+        return pekko.lost()
+                .applyToEither(deployments.lost(), Function.identity())
+                .applyToEither(presence.marked(), Function.identity());
     }
 
     /**
@@ -296,6 +305,7 @@ public final class KontorNode implements AutoCloseable {
         deployments.close();
         vendors.close();
         spans.close();
+        presence.close();
         store.close();
         LOG.info("stopped");
     }

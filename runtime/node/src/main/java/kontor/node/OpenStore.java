@@ -4,6 +4,7 @@ import java.util.List;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.NodePresence;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
 import kontor.store.personal.PersonalStore;
@@ -29,14 +30,25 @@ public final class OpenStore {
     static PersonalStore ofNode(NodeConfig config, Meters meters) {
         var site = config.site();
         if (site.backup() == null) {
-            return PersonalStore.ofNode(withoutNouns(config, meters), config.personalKeys());
+            return PersonalStore.ofNode(unmarked(withoutNouns(config, meters)), config.personalKeys());
         }
         var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
         var rows = config.store().open(site.beforeShipping(mirror::flush), List.of(), meters);
-        var store = PersonalStore.ofNode(rows, config.personalKeys(), mirror);
+        var store = PersonalStore.ofNode(unmarked(rows), config.personalKeys(), mirror);
         if (config.cluster() != null) {
             mirror.keepUp();
         }
         return store;
+    }
+
+    // Before the encryption starts, which would miss the keys of a half-filled store.
+    private static JournalStore unmarked(JournalStore store) {
+        try {
+            NodePresence.requireUnmarked(store);
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
     }
 }

@@ -46,6 +46,7 @@ public final class Commands {
                 new AfterRestoreCommand(),
                 new AbandonedCommand(),
                 new ResumeCommand(),
+                new MoveCommand(),
                 new RebuildCommand(),
                 new SchemaCommand(),
                 new DoctorCommand(),

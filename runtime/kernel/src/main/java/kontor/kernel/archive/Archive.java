@@ -57,6 +57,10 @@ public final class Archive {
 
     // --- the keys of changes, on a store that has their nouns in use
 
+    public String storedName(String noun) {
+        return rows.storedName(noun);
+    }
+
     public Key key(Claim claim) {
         return new Item.Claimed(rows.stored(claim)).key();
     }

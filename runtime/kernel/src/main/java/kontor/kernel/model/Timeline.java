@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -10,8 +11,9 @@ import java.util.stream.Stream;
  *
  * @param since when the store began to record its timeline
  * @param restores oldest first
+ * @param moves how often the data was moved into another store, which gives the log other positions
  */
-public record Timeline(Instant since, List<Restore> restores) {
+public record Timeline(Instant since, List<Restore> restores, int moves) {
     /** The timeline of code without a store. */
     public static final Timeline NONE = new Timeline(Instant.MAX, List.of());
 
@@ -27,10 +29,25 @@ public record Timeline(Instant since, List<Restore> restores) {
      */
     public record Restore(String mark, long position, Instant at) {}
 
+    /** Creates the timeline of data that was never moved. */
+    public Timeline(Instant since, List<Restore> restores) {
+        this(since, restores, 0);
+    }
+
+    /** Returns the timeline after a move, which is no restore: only the positions change. */
+    public Timeline moved(LongUnaryOperator positions) {
+        return new Timeline(
+                since,
+                restores.stream()
+                        .map(one -> new Restore(one.mark(), positions.applyAsLong(one.position()), one.at()))
+                        .toList(),
+                moves + 1);
+    }
+
     /** Returns the timeline that a restore begins. */
     public Timeline after(Restore restore) {
         var earlier = restores.stream().skip(Math.max(0, restores.size() + 1 - MAX_RESTORES));
-        return new Timeline(since, Stream.concat(earlier, Stream.of(restore)).toList());
+        return new Timeline(since, Stream.concat(earlier, Stream.of(restore)).toList(), moves);
     }
 
     /** Marks a new id that ends with a number. */

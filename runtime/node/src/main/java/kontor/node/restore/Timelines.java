@@ -85,6 +85,32 @@ public final class Timelines {
         Journals.append(store.plain(), NAME, start.number(), Wire.write(start, Start.class));
     }
 
+    /** Records a restore that has shown in the store from which this one was moved. */
+    public void declareRestore(String evidence) {
+        record(_ -> evidence);
+    }
+
+    /** Returns how a restore shows that the next start would notice, or null. */
+    public @Nullable String unnoticedRestore() {
+        return evidence(last(store.plain()));
+    }
+
+    /** Records that a store was filled from another after so many earlier moves, unless that is recorded. Its next start notices no restore. */
+    public static void recordMove(JournalStore store, int earlier, Instant now) {
+        var last = last(store.plain());
+        var timeline = last == null ? new Timeline(now, List.of()) : last.timeline();
+        if (timeline.moves() == earlier) {
+            var start = new Start(
+                    last == null ? randomMark() : last.store(),
+                    last == null ? 1 : last.number() + 1,
+                    now,
+                    timeline.moved(position -> await(store.movedPosition(position, earlier, earlier + 1))),
+                    await(store.copiedAt()),
+                    List.of());
+            Journals.append(store.plain(), NAME, start.number(), Wire.write(start, Start.class));
+        }
+    }
+
     /** Returns how a restore shows, or null if nothing shows one. */
     private @Nullable String evidence(@Nullable Start last) {
         var copiedAt = await(store.copiedAt());

@@ -12,6 +12,7 @@ import kontor.kernel.webhook.EventPatterns;
 import kontor.kernel.webhook.Outgoing.EventRef;
 import kontor.kernel.webhook.Outgoing.Page;
 import kontor.kernel.webhook.Outgoing.Scan;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the events of a replay in the message log. */
 final class LogScan {
@@ -22,10 +23,33 @@ final class LogScan {
     private static final int MAX_READS = 10;
     private static final int READ = 500;
 
+    /** A replay keeps its positions in its messages. The two bits above a position count the store's moves. */
+    private static final int POSITION_BITS = 62;
+
     private LogScan() {}
 
     /** Returns the next page, which may be empty even though the replay is not finished. */
     static Page page(Queries store, Model model, Scan scan) {
+        int moves = model.deployment().timeline().moves();
+        var page = read(
+                store,
+                model,
+                new Scan(
+                        scan.events(), scan.since(), here(store, scan.after(), moves), here(store, scan.end(), moves)));
+        long mark = (long) moves << POSITION_BITS;
+        return new Page(page.events(), page.after() + mark, page.end() + mark);
+    }
+
+    /** Returns the position in this store of one that an earlier page has returned. */
+    private static @Nullable Long here(Queries store, @Nullable Long marked, int moves) {
+        if (marked == null) {
+            return null;
+        }
+        int then = moves - Math.floorMod(moves - (int) (marked >>> POSITION_BITS), 1 << (Long.SIZE - POSITION_BITS));
+        return await(store.movedPosition(marked & ((1L << POSITION_BITS) - 1), then, moves));
+    }
+
+    private static Page read(Queries store, Model model, Scan scan) {
         var types = EventPatterns.types(model, scan.events());
         long end = Objects.requireNonNullElseGet(scan.end(), () -> await(store.lastPosition()));
         long after = Objects.requireNonNullElseGet(

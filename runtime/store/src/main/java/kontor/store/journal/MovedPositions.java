@@ -15,7 +15,8 @@ import kontor.store.journal.PlainJournal.Snapshot;
  * @param move the number of moves before this one
  */
 public record MovedPositions(PlainJournal journal, int move) {
-    private String name() {
+    /** Returns the name in the journal of the positions of a move. */
+    public static String name(int move) {
         return "kontor|positions|" + move;
     }
 
@@ -24,7 +25,7 @@ public record MovedPositions(PlainJournal journal, int move) {
         var pairs = ByteBuffer.allocate(messages.size() * 2 * Long.BYTES);
         messages.forEach(message -> pairs.putLong(message.source()).putLong(message.target()));
         return journal.save(
-                new Snapshot(name(), messages.getFirst().source(), 0, new Packed(0, "", pairs.array()), null));
+                new Snapshot(name(move), messages.getFirst().source(), 0, new Packed(0, "", pairs.array()), null));
     }
 
     /** Returns the new position of the last message up to an earlier position, or 0 if there is none. */
@@ -34,14 +35,16 @@ public record MovedPositions(PlainJournal journal, int move) {
 
     /** Returns both positions of the last message up to an earlier position. */
     public CompletionStage<Renumbered> upTo(long position) {
-        return journal.load(name(), new Bounds(0, position, 0, Long.MAX_VALUE)).thenApply(found -> {
-            var last = Renumbered.NONE;
-            var pairs = ByteBuffer.wrap(found.map(one -> one.payload().bytes()).orElse(new byte[0]));
-            while (pairs.hasRemaining()) {
-                var next = new Renumbered(pairs.getLong(), pairs.getLong());
-                last = next.source() <= position ? next : last;
-            }
-            return last;
-        });
+        return journal.load(name(move), new Bounds(0, position, 0, Long.MAX_VALUE))
+                .thenApply(found -> {
+                    var last = Renumbered.NONE;
+                    var pairs = ByteBuffer.wrap(
+                            found.map(one -> one.payload().bytes()).orElse(new byte[0]));
+                    while (pairs.hasRemaining()) {
+                        var next = new Renumbered(pairs.getLong(), pairs.getLong());
+                        last = next.source() <= position ? next : last;
+                    }
+                    return last;
+                });
     }
 }

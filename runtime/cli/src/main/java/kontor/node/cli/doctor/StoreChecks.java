@@ -1,5 +1,6 @@
 package kontor.node.cli.doctor;
 
+import kontor.node.move.NodePresence;
 import static kontor.kernel.port.Futures.await;
 
 import java.io.IOException;
@@ -46,6 +47,7 @@ final class StoreChecks {
     private List<Diagnosis> stored() {
         var configured = config.store();
         try (var store = PersonalStore.ofCommand(configured.asItIs(config.site()), config.personalKeys())) {
+            NodePresence.requireUnmarked(store);
             store.adopt(candidate.modelIn(store));
             var checks = new ArrayList<>(configured.examine(config.site()));
             checks.add(integrity(store));
@@ -53,7 +55,9 @@ final class StoreChecks {
             checks.addAll(pause(store));
             return checks;
         } catch (KontorException e) {
-            return configured.explain(e);
+            return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
+                    ? List.of(Diagnosis.failed("store", e.toString(), "see docs/move.md"))
+                    : configured.explain(e);
         }
     }
 

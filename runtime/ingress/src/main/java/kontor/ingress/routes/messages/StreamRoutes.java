@@ -75,6 +75,12 @@ public final class StreamRoutes {
         return context.model().deployment().timeline();
     }
 
+    // A position of a later move is from a timeline that a restore has abandoned.
+    private long moved(long position, int then) {
+        int now = timeline().moves();
+        return then > now ? Long.MAX_VALUE : Futures.await(context.store().movedPosition(position, then, now));
+    }
+
     private long from(@Nullable String last) {
         if (last == null || last.isEmpty()) {
             return Futures.await(context.store().lastPosition());
@@ -83,7 +89,9 @@ public final class StreamRoutes {
         if (position != null) {
             // A log that was restored from a backup may have other messages at this position, or end before it.
             return Math.min(
-                    Math.min(position, timeline().sharedWith(last)),
+                    Math.min(
+                            moved(position, StreamEventIds.moves(last)),
+                            timeline().sharedWith(last)),
                     Futures.await(context.store().lastPosition()));
         }
         return Futures.await(context.store().message(Message.EVENTS, last))

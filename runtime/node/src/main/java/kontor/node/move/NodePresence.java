@@ -1,0 +1,123 @@
+package kontor.node.move;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import kontor.node.internal.Journals;
+import kontor.sdk.KontorException;
+import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournal.Bounds;
+import kontor.store.journal.PlainJournal.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a node and a move apart. The folder's lock does so for the store of one node. The nodes of a shared store overwrite one small
+ * snapshot every two seconds and then read the {@link Mark}; a move writes the mark and then reads the snapshot. So one sees the other.
+ */
+public final class NodePresence implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodePresence.class);
+
+    private static final String NAME = "kontor|nodes";
+    private static final Duration PERIOD = Duration.ofSeconds(2);
+
+    /** A sign that stays the same for this long is taken for the last one. */
+    private static final Duration QUIET = PERIOD.multipliedBy(4);
+
+    /** A sign of this age is not watched, whatever the difference between the clocks. */
+    private static final Duration LONG_AGO = Duration.ofMinutes(10);
+
+    private final JournalStore store;
+    private final CompletableFuture<String> marked = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+    private NodePresence(JournalStore store) {
+        this.store = store;
+    }
+
+    /** Announces a node. Refused like {@link #requireUnmarked}. */
+    public static NodePresence announce(JournalStore store) {
+        var presence = new NodePresence(store);
+        if (store.shared()) {
+            presence.sign();
+            requireUnmarked(store);
+            Thread.ofVirtual().name("presence").start(presence::keepSigning);
+        }
+        return presence;
+    }
+
+    /** Returns why no node may run on a store, or empty if one may. */
+    private static Optional<KontorException> refusalOf(JournalStore store) {
+        return Mark.of(store.plain()).flatMap(Mark::refusal);
+    }
+
+    /** Refuses a store that was moved (KON-3750), or is half filled (KON-3751). */
+    public static void requireUnmarked(JournalStore store) {
+        refusalOf(store).ifPresent(refusal -> {
+            throw refusal;
+        });
+    }
+
+    private void sign() {
+        var sign = Journals.packed(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+        await(store.plain().save(new Snapshot(NAME, 0, System.currentTimeMillis(), sign, null)));
+    }
+
+    private void keepSigning() {
+        while (!marked.isDone() && !within(PERIOD, closed.copy())) {
+            try {
+                sign();
+                refusalOf(store).ifPresent(refusal -> marked.complete(refusal.toString()));
+            } catch (RuntimeException e) {
+                LOG.debug("the store could not be told that this node runs; this is retried", e);
+            }
+        }
+    }
+
+    private static boolean within(Duration limit, CompletableFuture<Boolean> event) {
+        return event.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Completes with the reason if a move has begun without noticing this node, which must then stop. */
+    public CompletionStage<String> marked() {
+        return marked;
+    }
+
+    @Override
+    public void close() {
+        closed.complete(true);
+    }
+
+    // --- as a move sees it
+
+    private static Optional<Snapshot> last(PlainJournal journal) {
+        return await(journal.load(NAME, new Bounds(0, 0, 0, Long.MAX_VALUE)));
+    }
+
+    /** Returns a text that changes while a node runs on a shared store. */
+    static String sign(PlainJournal journal) {
+        return last(journal)
+                .map(sign -> new String(sign.payload().bytes(), StandardCharsets.US_ASCII))
+                .orElse("");
+    }
+
+    /** Watches a store for some seconds, and returns whether its sign has stayed this one. */
+    static boolean staysAt(String sign, PlainJournal journal) {
+        long age =
+                System.currentTimeMillis() - last(journal).map(Snapshot::time).orElse(0L);
+        var step = PERIOD.dividedBy(4);
+        long looks = age > LONG_AGO.toMillis() ? 0 : QUIET.dividedBy(step);
+        for (long look = 0; look < looks && sign.equals(sign(journal)); look++) {
+            within(step, new CompletableFuture<>());
+        }
+        return sign.equals(sign(journal));
+    }
+}

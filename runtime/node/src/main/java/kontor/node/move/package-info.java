@@ -1,0 +1,8 @@
+/**
+ * Internal: moves a store into another, fills a store from items, and keeps nodes away from both meanwhile. Begin with
+ * {@link kontor.node.move.Move}, and see docs/internals/archive.md.
+ */
+@NullMarked
+package kontor.node.move;
+
+import org.jspecify.annotations.NullMarked;
