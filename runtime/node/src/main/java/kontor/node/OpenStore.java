@@ -5,6 +5,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.store.cut.WatchedWrites;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
 import kontor.store.personal.PersonalStore;
@@ -30,11 +31,11 @@ public final class OpenStore {
     static PersonalStore ofNode(NodeConfig config, Meters meters) {
         var site = config.site();
         if (site.backup() == null) {
-            return PersonalStore.ofNode(unmarked(withoutNouns(config, meters)), config.personalKeys());
+            return PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(withoutNouns(config, meters))), config.personalKeys());
         }
         var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
         var rows = config.store().open(site.beforeShipping(mirror::flush), List.of(), meters);
-        var store = PersonalStore.ofNode(unmarked(rows), config.personalKeys(), mirror);
+        var store = PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(rows)), config.personalKeys(), mirror);
         if (config.cluster() != null) {
             mirror.keepUp();
         }

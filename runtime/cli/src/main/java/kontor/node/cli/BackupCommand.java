@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Copies the data folder's store, or rehearses a restore of its continuous backup. */
+/** Copies a node's or a cluster's store, or rehearses a restore. */
 @Command(
         name = "backup",
         description = {
@@ -23,13 +23,17 @@ import picocli.CommandLine.Parameters;
             "Run it on the machine that has the data folder. The copy is verified, and appears complete or not at all. To"
                     + " restore, put it into an empty folder as kontor.db and start a node there.",
             "",
-            "With --verify, rehearse a restore of the continuous backup in the temporary folder, and read all its older pieces."
+            "A cluster's store is written as an archive into a folder or s3://BUCKET/PATH, by default backup.to, while its"
+                    + " nodes run. Callers wait for a moment, and are not refused.",
+            "",
+            "With --verify, rehearse a restore of the continuous or a cluster's backup in the temporary folder, and read all its older pieces."
                     + " Exits with 1 on a fault."
         },
         footer = {
             "",
             "Examples:",
             "  ./kontor backup /backups/kontor-$(date +%%F).db",
+            "  ./kontor backup s3://backups/kontor --conf cluster.conf",
             "  ./kontor backup --verify --conf production.conf"
         })
 final class BackupCommand extends BaseCommand {
@@ -42,7 +46,7 @@ final class BackupCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to create; it must not exist. With --verify: the same as --from.")
+            description = "The file to create; it must not exist. For a cluster: the place. With --verify: the same as --from.")
     private @Nullable String target;
 
     @Option(names = "--verify", description = "Check the continuous backup instead.")
@@ -54,7 +58,7 @@ final class BackupCommand extends BaseCommand {
     @Option(
             names = "--json",
             description =
-                    "Print a JSON object with file and bytes; with --verify: intact, moment, entities and problems.")
+                    "Print a JSON object with file and bytes; for a cluster: archive, moment, bytes, nodes, heldMillis and dropped;" + " with --verify: intact, moment, entities and problems.")
     private boolean json;
 
     @Override
@@ -62,16 +66,30 @@ final class BackupCommand extends BaseCommand {
         if (verify) {
             return rehearse(folder.config());
         }
+        if (from == null) {
+            var config = folder.config();
+            // A name that was meant for a file is refused, rather than taken for a folder.
+            if (config.store().shared() && (target == null || !target.endsWith(".db"))) {
+                return archive(config);
+            }
+        }
         if (target == null || from != null) {
             throw usage(from != null ? "--from needs --verify" : "Missing required parameter: 'FILE'; or --verify");
         }
         return copy(folder.config(), Path.of(target));
     }
 
+    private int archive(NodeConfig config) {
+        var place = Restoration.place(target, config)
+                .orElseThrow(() -> usage("name a folder or s3://BUCKET/PATH for the backup, or set backup.to"));
+        out().println(new ArchiveBackup(config, place, err()).make(json));
+        return ExitCode.OK;
+    }
+
     private int rehearse(NodeConfig config) {
         var place =
                 Restoration.place(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
-        var result = ScratchFolder.use(config, scratch -> new Restoration(config, place, scratch, err()).rehearse());
+        var result = ScratchFolder.use(config, scratch -> ArchiveRestoration.applies(config, place, null) ? new ArchiveRestoration(config, place, scratch, err()).rehearse() : new Restoration(config, place, scratch, err()).rehearse());
         var problems = result.problems();
         var moment = result.restored().moment();
         if (json) {

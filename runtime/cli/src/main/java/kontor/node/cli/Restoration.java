@@ -37,7 +37,6 @@ final class Restoration {
     static final String NO_PLACE = "name the backup with --from PLACE, or set backup.to";
 
     private final NodeConfig config;
-    private final ContinuousBackup backup;
     private final Place place;
     private final Path work;
     private final Progress progress;
@@ -56,10 +55,8 @@ final class Restoration {
         }
     }
 
-    /** Refused with KON-1001 if the configured store has no continuous backup. */
     Restoration(NodeConfig config, Place place, Path work, PrintWriter err) {
         this.config = config;
-        this.backup = backupOf(config);
         this.place = place;
         this.work = work;
         this.progress = new Progress(err);
@@ -70,6 +67,7 @@ final class Restoration {
         return named == null ? Places.ofBackup(config.source()) : Optional.of(Places.open(named, config.source()));
     }
 
+    /** Refused with KON-1001 if the configured store has no continuous backup. */
     static ContinuousBackup backupOf(NodeConfig config) {
         return config.store()
                 .continuousBackup()
@@ -113,7 +111,7 @@ final class Restoration {
         var folder = work.resolve("abandoned");
         try {
             progress.done("reading what has happened since");
-            var last = backup.salvage(place, folder, progress::update);
+            var last = backupOf(config).salvage(place, folder, progress::update);
             remarks.add("The abandoned timeline can be read up to " + last.moment() + ".");
             return open(folder, last);
         } catch (KontorException e) {
@@ -125,18 +123,21 @@ final class Restoration {
     /** Builds the newest store only to check it, and reads what older moments need as well. */
     Result rehearse() throws IOException {
         try {
-            var keys = new PersonalSettings(
-                    work.resolve("personal-keys"), config.personal().masterKeys());
+            var keys = scratchKeys();
             var result = check(build(null, keys), keys);
-            result.problems().addAll(backup.audit(place, progress::update));
+            result.problems().addAll(backupOf(config).audit(place, progress::update));
             return result;
         } finally {
             progress.clear();
         }
     }
 
+    PersonalSettings scratchKeys() {
+        return new PersonalSettings(work.resolve("personal-keys"), config.personal().masterKeys());
+    }
+
     // A key folder inside the data folder moves up with the store.
-    private PersonalSettings keysOfNode() {
+    PersonalSettings keysOfNode() {
         var settings = config.personalKeys();
         var data = config.data().toAbsolutePath().normalize();
         var keys = Objects.requireNonNull(settings.keys()).toAbsolutePath().normalize();
@@ -148,36 +149,41 @@ final class Restoration {
     private Restored build(@Nullable Instant at, PersonalSettings keys) {
         KeyRestore.requireMasterKey(place, keys);
         progress.done("reading the backup in " + Text.plain(place.address()));
-        var restored = backup.restore(place, folder(), at, progress::update);
+        var restored = backupOf(config).restore(place, folder(), at, progress::update);
         progress.done("verifying the store of " + restored.moment());
         return restored;
     }
 
     private Result check(Restored restored, PersonalSettings keys) throws IOException {
+        try (var store = open(folder(), restored)) {
+            return check(store, restored, keys);
+        }
+    }
+
+    /** Restores the keys for a store, and verifies it. */
+    Result check(JournalStore store, Restored restored, PersonalSettings keys) throws IOException {
         var remarks = new ArrayList<String>();
         restored.bypassed().forEach(item -> remarks.add(item + "; an earlier base was used instead"));
-        try (var store = open(folder(), restored)) {
-            var restoredKeys = KeyRestore.run(place, keys, store);
-            if (!restoredKeys.summary().isEmpty()) {
-                remarks.add(restoredKeys.summary());
-            }
-            var model = DeployedModel.of(
-                    store, Files.createDirectories(work.resolve("jars")), () -> Businesses.load(config.businesses()));
-            var unknown = await(store.storedNouns()).stream()
-                    .filter(name -> model.noun(name) == null)
-                    .toList();
-            if (!unknown.isEmpty()) {
-                remarks.add("not verified, because no vocabulary has them: " + String.join(", ", unknown));
-            }
-            store.adopt(StoredNouns.of(model));
-            var entities = new long[1];
-            var problems = new ArrayList<>(await(store.verify(count -> {
-                entities[0] = count;
-                progress.update("verifying: " + String.format(Locale.ROOT, "%,d entities", count));
-            })));
-            problems.addAll(restoredKeys.problems());
-            return new Result(restored, entities[0], problems, remarks);
+        var restoredKeys = KeyRestore.run(place, keys, store);
+        if (!restoredKeys.summary().isEmpty()) {
+            remarks.add(restoredKeys.summary());
         }
+        var model = DeployedModel.of(
+                store, Files.createDirectories(work.resolve("jars")), () -> Businesses.load(config.businesses()));
+        var unknown = await(store.storedNouns()).stream()
+                .filter(name -> model.noun(name) == null)
+                .toList();
+        if (!unknown.isEmpty()) {
+            remarks.add("not verified, because no vocabulary has them: " + String.join(", ", unknown));
+        }
+        store.adopt(StoredNouns.of(model));
+        var entities = new long[1];
+        var problems = new ArrayList<>(await(store.verify(count -> {
+            entities[0] = count;
+            progress.update("verifying: " + String.format(Locale.ROOT, "%,d entities", count));
+        })));
+        problems.addAll(restoredKeys.problems());
+        return new Result(restored, entities[0], problems, remarks);
     }
 
     private JournalStore open(Path folder, Restored restored) {

@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Restore the continuous backup into an empty data folder, as it was last or at a moment.",
+            "A cluster's backup is restored into any empty store: that of --data, or the one that --conf configures.",
             "",
             "The store is verified before the command ends, and the backup is only read. A piece that is missing, cut or"
                     + " altered is named, with the last moment that can be reached."
@@ -66,11 +67,15 @@ final class RestoreCommand extends BaseCommand {
     }
 
     private int restore(NodeConfig config, Place place) throws IOException {
+        boolean archived = ArchiveRestoration.applies(config, place, at);
+        if (archived && config.store().shared()) {
+            return restoreShared(config, place);
+        }
         var _ = Restoration.backupOf(config);
         var data = config.data().toAbsolutePath().normalize();
         try (var target = new RestoreFolder(data)) {
             var restoration = new Restoration(config, place, target.work(), err());
-            var result = restoration.restore(at);
+            var result = archived ? new ArchiveRestoration(config, place, target.work(), err()).restore(at) : restoration.restore(at);
             if (!result.problems().isEmpty()) {
                 result.problems().forEach(problem -> err().println(Text.plain(problem)));
                 throw new KontorException(
@@ -84,6 +89,19 @@ final class RestoreCommand extends BaseCommand {
         }
     }
 
+    private int restoreShared(NodeConfig config, Place place) {
+        var result = ScratchFolder.use(config, work -> new ArchiveRestoration(config, place, work, err()).restore(at));
+        if (!result.problems().isEmpty()) {
+            result.problems().forEach(problem -> err().println(Text.plain(problem)));
+            throw new KontorException(
+                    Code.BACKUP_DAMAGED,
+                    "the store of " + result.restored().moment() + " fails its verification, and no node starts on "
+                            + config.store().place() + "; drop it, and restore an earlier moment with --at");
+        }
+        print(config.store().place(), result);
+        return ExitCode.OK;
+    }
+
     private void print(String data, Restoration.Result result) {
         var restored = result.restored();
         out().println(
@@ -93,8 +111,7 @@ final class RestoreCommand extends BaseCommand {
                                         .put("moment", restored.moment().toString())
                                         .put("timeline", restored.timeline())
                                         .put("entities", result.entities()))
-                                : Text.plain(data) + " is restored to " + restored.moment() + " (timeline "
-                                        + restored.timeline() + (restored.isNewest() ? ", the newest state" : "")
+                                : Text.plain(data) + " is restored to " + restored.moment() + " (" + (restored.timeline() == 0 ? "an archive" : "timeline " + restored.timeline()) + (restored.isNewest() ? ", the newest state" : "")
                                         + "); " + result.verdict());
         result.remarks().forEach(remark -> (json ? err() : out()).println(Text.plain(remark)));
     }

@@ -71,7 +71,7 @@ final class SharedStoreCommandsTest {
                 .contains("and their histories are intact", "personal keys", "every open run has its rule")
                 .doesNotContain("data folder");
         assertThat(run("rebuild", "Client").err()).contains("1 row of Client rebuilt");
-        assertThat(run("backup", folder.resolve("copy").toString()).err()).contains("KON-3006", noBackup);
+        assertThat(run("backup", folder.resolve("copy.db").toString()).err()).contains("KON-3006", noBackup);
     }
 
     private Printed run(String... command) {

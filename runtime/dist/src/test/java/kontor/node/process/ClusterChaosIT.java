@@ -53,6 +53,8 @@ class ClusterChaosIT {
     /** How many nodes are killed or restarted in turn. Each is the oldest when its turn comes, so the case repeats. */
     private static final int TURNS = Chaos.size(1, NODES);
 
+    private static final int BACKUPS = Integer.getInteger("kontor.backups", Chaos.size(1, 5));
+
     private static final int CLIENTS = 12;
     /** Low enough for two cores to keep up, next to everything else that runs on them. */
     private static final double PER_SECOND = Chaos.size(6, 12);
@@ -254,9 +256,32 @@ class ClusterChaosIT {
         nothingIsLostOrDoubled(from);
     }
 
-    /** The state after each fault is final: no node that was away has added to it later. */
     @Test
     @Order(9)
+    void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws IOException {
+        load = new LoadDriver(clients, "backup", PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
+        pass(CALM);
+        var backups = new ClusterBackups(folder, cluster.node(0).environment(), load);
+        var made = new ArrayList<ClusterBackups.Made>();
+        for (int i = 0; i < BACKUPS; i++) {
+            made.add(backups.make());
+            say("a backup of %d nodes held writes for %d ms"
+                    .formatted(made.getLast().nodes(), made.getLast().heldMillis()));
+        }
+        nothingIsLostOrDoubled(0);
+        assertThat(load.again()).as("refused or repeated").isEmpty();
+        assertThat(made).map(ClusterBackups.Made::nodes).containsOnly(NODES);
+        if (BACKUPS > 1) {
+            made.set(0, backups.throughKeyspace(made.getFirst()));
+        }
+        for (var one : made) {
+            assertThat(backups.faultsOfRestored(one)).isEmpty();
+        }
+    }
+
+    /** The state after each fault is final: no node that was away has added to it later. */
+    @Test
+    @Order(10)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         load("last");
         pass(CALM);

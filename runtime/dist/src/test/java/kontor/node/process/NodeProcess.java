@@ -250,6 +250,10 @@ final class NodeProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    Map<String, String> environment() {
+        return environment;
+    }
+
     long pid() {
         return process.pid();
     }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,6 +58,11 @@ public final class Timelines {
     /** Returns the random id that all copies of a store share. A node has been started on it. */
     public static String storeOf(PlainJournal journal) {
         return Objects.requireNonNull(last(journal), "no start is recorded").store();
+    }
+
+    /** Like {@link #storeOf}, and empty if no node has been started. */
+    public static Optional<String> findStore(PlainJournal journal) {
+        return Optional.ofNullable(last(journal)).map(Start::store);
     }
 
     // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.

@@ -34,6 +34,7 @@ public final class LoadDriver {
     private final Nodes nodes;
     private final String era;
     private final double perSecond;
+    private final Duration timeout;
     private final Random random;
     private final Instant began = Instant.now();
     private final AtomicInteger number = new AtomicInteger();
@@ -49,6 +50,12 @@ public final class LoadDriver {
      * @param perSecond the maximum rate of all clients together; infinite for no limit
      */
     public LoadDriver(Nodes nodes, String era, double perSecond, long seed) {
+        this(nodes, era, perSecond, seed, TIMEOUT);
+    }
+
+    /** Creates clients that wait this long for an answer before they try again. */
+    public LoadDriver(Nodes nodes, String era, double perSecond, long seed, Duration timeout) {
+        this.timeout = timeout;
         this.nodes = nodes;
         this.era = era;
         this.perSecond = perSecond;
@@ -129,7 +136,7 @@ public final class LoadDriver {
     private @Nullable HttpResponse<String> attempt(Entry entry) {
         var node = nodes.next();
         try {
-            var answer = nodes.exchange(node, "POST", "/events", entry.json(), TIMEOUT);
+            var answer = nodes.exchange(node, "POST", "/events", entry.json(), timeout);
             if (answer.statusCode() < 500) {
                 return answer;
             }

@@ -188,7 +188,7 @@ public final class CassandraStore extends NodeStore {
     public static KontorException notCopied() {
         return new KontorException(
                 Code.BACKUP_FAILED,
-                "a cluster's store is not copied into a file; back up the keyspace on Cassandra's nodes with"
+                "a cluster's store is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH, or use"
                         + " `nodetool snapshot`, see docs/backup.md#cassandra");
     }
 

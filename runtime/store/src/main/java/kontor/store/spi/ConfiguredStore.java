@@ -61,7 +61,7 @@ public interface ConfiguredStore {
     /** Copies the store into a new file while nodes may be running, and returns its size in bytes. */
     default long backup(StoreSite site, Path file) {
         throw new KontorException(
-                Code.BACKUP_FAILED, place() + " is not copied into a file; back it up with the tools of its database");
+                Code.BACKUP_FAILED, place() + " is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH");
     }
 
     /** Returns the reader of the backup that {@link #open} writes to {@link StoreSite#backup}, if this kind of store writes one. */

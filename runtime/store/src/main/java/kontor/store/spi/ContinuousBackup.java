@@ -3,6 +3,7 @@ package kontor.store.spi;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import kontor.store.place.Place;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ public interface ContinuousBackup {
      * a piece that is needed is damaged, KON-3724 if the backup does not cover the moment, KON-3003 if a newer version wrote it.
      */
     Restored restore(Place from, Path folder, @Nullable Instant at, Consumer<String> progress);
+
+    /** Returns the latest moment that the place has, or the latest that is not after an instant. */
+    Optional<Instant> lastUpTo(Place from, @Nullable Instant at);
 
     /** Builds the newest store that the intact pieces allow. */
     Restored salvage(Place from, Path folder, Consumer<String> progress);

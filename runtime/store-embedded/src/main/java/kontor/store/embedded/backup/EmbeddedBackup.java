@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -29,6 +30,19 @@ public record EmbeddedBackup() implements ContinuousBackup {
     @Override
     public Restored restore(Place from, Path folder, @Nullable Instant at, Consumer<String> progress) {
         return build(from, folder, at == null ? Restorer.NEWEST : Micros.of(at), progress, Restorer::restore);
+    }
+
+    // A timeline whose head is damaged may be the latest, and a restore of it names the damage.
+    @Override
+    public Optional<Instant> lastUpTo(Place from, @Nullable Instant at) {
+        var catalog = new Catalog(from);
+        long limit = Micros.of(at == null ? Instant.now() : at);
+        return catalog.timelines().stream()
+                .map(timeline -> catalog.intact(Catalog.headName(timeline)))
+                .filter(head -> head.isEmpty() || head.get().timeline().begun() <= limit)
+                .map(head -> head.map(one -> Math.min(one.end().complete(), limit)).orElse(limit))
+                .max(Long::compare)
+                .map(Micros::instant);
     }
 
     @Override

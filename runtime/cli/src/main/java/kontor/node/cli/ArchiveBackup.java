@@ -1,0 +1,61 @@
+package kontor.node.cli;
+
+import java.io.PrintWriter;
+import java.util.Locale;
+import kontor.kernel.model.Json;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
+import kontor.node.config.NodeConfig;
+import kontor.node.restore.Timelines;
+import kontor.store.cut.Archives;
+import kontor.store.cut.ClusterBackup;
+import kontor.store.personal.KeyMirror;
+import kontor.store.place.Place;
+
+/** The backup of a shared store, for {@code ./kontor backup}. */
+record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
+    private static final int KIB = 1024;
+
+    /** Makes an archive, and returns the line to print. */
+    String make(boolean json) {
+        var progress = new Progress(err);
+        progress.done("copying " + config.store().place() + " to " + Text.plain(place.address()));
+        try (var store = config.store().asItIs(config.site());
+                var keys = new KeyMirror(config.personalKeys(), place)) {
+            var result = new ClusterBackup(
+                            store,
+                            config.site().shards(),
+                            Timelines.findStore(store.plain()).orElse(""),
+                            place,
+                            config.source().duration("backup.retention"))
+                    .make(() -> keys.flushFor(store), progress::update, notice -> progress.done(Text.plain(notice)));
+            return json ? json(result) : text(result);
+        } finally {
+            progress.clear();
+        }
+    }
+
+    private String json(ClusterBackup.Result result) {
+        return Json.text(Json.object()
+                .put("archive", new Archives(place).address(result.manifest()))
+                .put("moment", result.manifest().moment().toString())
+                .put("bytes", result.manifest().bytes())
+                .put("nodes", result.nodes())
+                .put("heldMillis", result.held().toMillis())
+                .put("dropped", result.dropped()));
+    }
+
+    private String text(ClusterBackup.Result result) {
+        var manifest = result.manifest();
+        return String.format(
+                Locale.ROOT,
+                "%s: %,d KiB, the store of %s; %s%s",
+                Text.plain(new Archives(place).address(manifest)),
+                Math.ceilDiv(manifest.bytes(), KIB),
+                manifest.moment(),
+                result.nodes() == 0
+                        ? "no node was running"
+                        : "writes waited at most " + result.held().toMillis() + " ms",
+                result.dropped() == 0 ? "" : "; old archives deleted: " + result.dropped());
+    }
+}

@@ -1,0 +1,82 @@
+package kontor.node.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Json;
+import kontor.node.history.HistoryReader;
+import kontor.node.history.Ledger;
+import kontor.node.history.LoadDriver;
+import kontor.node.history.Nodes;
+import kontor.node.history.Entry.Sent;
+
+/**
+ * Backs a cluster up with the packaged command, and checks each backup on a single node.
+ *
+ * @param environment that of one of the cluster's nodes
+ */
+record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver load) {
+    /** A backup, with the entries that were acknowledged before it began. */
+    record Made(Path place, int nodes, long heldMillis, Set<String> acknowledged) {}
+
+    Made make() throws IOException {
+        var place = Files.createTempDirectory(folder, "backup");
+        var acknowledged = load.sent().stream()
+                .filter(Sent::acknowledged)
+                .map(sent -> sent.entry().id())
+                .collect(Collectors.toSet());
+        var printed = kontor(environment, "backup", place.toString());
+        return new Made(
+                place, printed.path("nodes").asInt(), printed.path("heldMillis").asLong(), acknowledged);
+    }
+
+    /** Restores a backup into a new keyspace, and backs that up without nodes. */
+    Made throughKeyspace(Made backup) throws IOException {
+        var other = new HashMap<>(environment);
+        other.put("KONTOR_CASSANDRA_KEYSPACE", "restored");
+        kontor(other, "restore", "--from", backup.place().toString());
+        var place = Files.createTempDirectory(folder, "backup");
+        var printed = kontor(other, "backup", place.toString());
+        return new Made(place, printed.path("nodes").asInt(), 0, backup.acknowledged());
+    }
+
+    /** Restores a backup, lets its open runs end, and returns the effects that are missing or doubled. */
+    List<String> faultsOfRestored(Made backup) throws IOException {
+        var home = Files.createTempDirectory(folder, "restored");
+        var single = Map.of("KONTOR_CONF", environment.get("KONTOR_CONF"));
+        kontor(single, "restore", "--from", backup.place().toString(), "--data", home.resolve("data").toString());
+        var sent = load.sent().stream()
+                .map(one -> new Sent(one.entry(), backup.acknowledged().contains(one.entry().id())))
+                .toList();
+        assertThat(backup.acknowledged()).isNotEmpty();
+        try (var node = NodeProcess.start(home, List.of(BusinessJar.of(home, Ledger.class)), single);
+                var clients = new Nodes(List.of(node.url()))) {
+            kontor(Map.of(), "resume", "--url", node.url().toString());
+            return new HistoryReader(clients).check(sent, load.era(), load.began());
+        }
+    }
+
+    private JsonNode kontor(Map<String, String> variables, String... arguments) throws IOException {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(NodeProcess.FLAGS);
+        command.addAll(List.of("-jar", NodeProcess.JAR.toString()));
+        command.addAll(List.of(arguments));
+        command.add("--json");
+        var errors = Files.createTempFile(folder, "command", ".log");
+        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile());
+        builder.environment().putAll(variables);
+        var process = builder.start();
+        var printed = process.getInputStream().readAllBytes();
+        assertThat(process.onExit().join().exitValue()).as(Files.readString(errors)).isZero();
+        return Json.parse(printed);
+    }
+}

@@ -1,0 +1,221 @@
+package kontor.store.cut;
+
+import static kontor.store.cut.SimulatedCluster.SHARDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.cut.SimulatedCluster.Node;
+import org.junit.jupiter.api.Test;
+
+class CutTest {
+    private static final int SEEDS = Integer.getInteger("kontor.seeds", 400);
+
+    private final List<String> notices = new ArrayList<>();
+    private SimulatedCluster cluster = new SimulatedCluster(1, 3);
+    private int slowestRead = 20;
+
+    /** Runs when the copy reads its last keys. */
+    private Runnable atTheEnd = () -> {};
+
+    private final class Rows implements Copy {
+        final Map<String, Long> read = new TreeMap<>();
+        private boolean flushed;
+
+        @Override
+        public void readAll(Runnable betweenPages) {
+            for (var key : List.copyOf(cluster.rows.keySet())) {
+                readAgain(List.of(key));
+                cluster.pass(30);
+                betweenPages.run();
+            }
+        }
+
+        @Override
+        public void readAgain(Collection<String> keys) {
+            flushed = false;
+            for (var key : keys) {
+                cluster.pass(cluster.random.nextInt(slowestRead));
+                read.put(key, cluster.rows.get(key));
+            }
+        }
+
+        @Override
+        public boolean readUnreported() {
+            if (!flushed) {
+                atTheEnd.run();
+            }
+            return false;
+        }
+
+        @Override
+        public void flush() {
+            flushed = true;
+        }
+
+        @Override
+        public void discard() {
+            read.clear();
+        }
+    }
+
+    private Cut.Made<Rows> backUp() {
+        var command = cluster.command();
+        try (var lead = Lead.take(cluster.board, command)) {
+            return backUp(command, lead);
+        }
+    }
+
+    private Cut.Made<Rows> backUp(Node command, Lead lead) {
+        var made = new Cut(command, cluster.board, SHARDS, command, notices::add).make(lead, Rows::new);
+        assertThat(made.copy().read).as("the copy").isEqualTo(cluster.wholeAt.get(made.moment()));
+        return made;
+    }
+
+    @Test
+    void theCopyOfWritingNodesIsTheStoreAtOneInstantAndWritesWaitOnlyAMoment() {
+        var made = backUp();
+
+        assertThat(made.nodes()).isEqualTo(3);
+        assertThat(notices).isEmpty();
+        assertThat(cluster.longestWait).isBetween(1L, 1_000L);
+        assertThat(made.held()).isBetween(Duration.ofMillis(1), Duration.ofSeconds(1));
+    }
+
+    @Test
+    void whateverFailsACopyThatCountsIsTheStoreAtOneInstant() {
+        int made = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            cluster = new SimulatedCluster(seed, 3);
+            slowestRead = 1 + cluster.random.nextInt(120);
+            for (int i = cluster.random.nextInt(4); i > 0; i--) {
+                cluster.after(cluster.random.nextInt(9_000), this::fault);
+            }
+            try {
+                backUp();
+                made++;
+            } catch (KontorException e) {
+                assertThat(e.code()).as("seed " + seed).isEqualTo(Code.NO_CONSISTENT_CUT.id());
+            } catch (AssertionError e) {
+                throw new AssertionError("seed " + seed, e);
+            }
+            assertThat(cluster.longestWait).as("seed " + seed).isLessThanOrEqualTo(8_000);
+        }
+        assertThat(made).as("most faults only delay a backup").isGreaterThan(SEEDS * 3 / 4);
+        assertThat(notices).anyMatch(notice -> notice.contains("changed its owner"));
+    }
+
+    private void fault() {
+        var node = anyNode();
+        int shard = cluster.random.nextInt(SHARDS);
+        switch (cluster.random.nextInt(9)) {
+            case 0 -> {
+                node.dead = true;
+                failOver(node);
+            }
+            case 1 -> node.freeze(cluster.random.nextInt(6_000));
+            case 2 -> {
+                node.freeze(cluster.random.nextInt(30_000));
+                failOver(node);
+            }
+            case 3 -> node.take(shard);
+            case 4 -> cluster.start(cluster.random.nextBoolean()).take(shard);
+            case 5 -> node.gate.migrate(node::sweep);
+            case 6 -> node.gate.afterBackup(node::sweep);
+            case 7 -> cluster.losesRequest = true;
+            default -> cluster.nodes.forEach(one -> one.dead = true);
+        }
+    }
+
+    private Node anyNode() {
+        return cluster.nodes.get(cluster.random.nextInt(3));
+    }
+
+    private void failOver(Node from) {
+        cluster.after(cluster.random.nextInt(4_000), () -> {
+            var next = cluster.start(true);
+            from.owned.keySet().forEach(next::take);
+        });
+    }
+
+    @Test
+    void aShardThatMovesWhileItsOwnerHoldsVoidsTheCopy() {
+        atTheEnd = () -> {
+            atTheEnd = () -> {};
+            cluster.start(true).take(0);
+            cluster.pass(200);
+        };
+
+        backUp();
+
+        assertThat(notices).containsExactly("the copy begins again, because shard 0 has changed its owner");
+    }
+
+    @Test
+    void withoutNodesTheCommandAppliesWhatTheyLeftHalfDone() {
+        cluster.nodes.forEach(node -> node.dead = true);
+        var left = new TreeMap<>(cluster.rows);
+
+        var made = backUp();
+
+        assertThat(made.nodes()).isZero();
+        assertThat(made.copy().read).isNotEqualTo(left);
+    }
+
+    @Test
+    void olderNodesKeepTheirShardsAndTheCommandSaysWhyThereIsNoBackup() {
+        cluster = new SimulatedCluster(1, 0);
+        var older = cluster.start(false);
+        IntStream.range(0, SHARDS).forEach(older::take);
+
+        assertThatThrownBy(this::backUp).hasMessageContaining("4 of 4 shards").hasMessageContaining("this version");
+
+        assertThat(older.owned).hasSize(SHARDS);
+    }
+
+    @Test
+    void whenTheCommandDiesDuringAHoldWritesAndPruningContinueAndTheNextBackupClearsUp() {
+        var command = cluster.command();
+        atTheEnd = () -> {
+            command.dead = true;
+            throw new IllegalStateException("killed");
+        };
+        assertThatThrownBy(() -> backUp(command, Lead.take(cluster.board, command)))
+                .hasMessage("killed");
+        long written = cluster.written;
+        var node = anyNode();
+        var pruned = node.gate.afterBackup(node::sweep).toCompletableFuture();
+
+        cluster.pass(2_500);
+        assertThat(cluster.written).isGreaterThan(written);
+        assertThat(pruned).isNotDone();
+        cluster.pass(Participant.ABANDONED.toMillis() + 5_000);
+        assertThat(pruned).isDone();
+
+        atTheEnd = () -> {};
+        backUp();
+        assertThat(cluster.documents.size()).as("a few orders, and the roll").isLessThan(12);
+    }
+
+    @Test
+    void aSecondBackupIsRefusedAndOneThatWasTakenForDeadStops() {
+        var first = cluster.command();
+        var lead = Lead.take(cluster.board, first);
+        lead.begin();
+        assertThatThrownBy(this::backUp).hasMessageContaining("another backup");
+
+        first.freeze(Duration.ofHours(1).toMillis());
+        backUp();
+        backUp();
+
+        assertThatThrownBy(lead::begin).hasMessageContaining("another backup");
+    }
+}
