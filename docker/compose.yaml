@@ -1,5 +1,6 @@
 # Three nodes on Cassandra behind a load balancer, on one machine. A key is needed, of 16 characters or more:
 #   export KONTOR_HTTP_KEYS="me=$(openssl rand -hex 16)"
+#   export KONTOR_PERSONAL_MASTER_KEY="$(openssl rand -hex 32)"     # optional; keep it: every later start and a restore need it
 #   docker compose -f docker/compose.yaml up --build --wait
 #   curl -H "Authorization: Bearer ${KONTOR_HTTP_KEYS#me=}" http://127.0.0.1:8080/db
 # One Cassandra node keeps one copy: this shows the cluster, for data that matters see docs/cluster.md.
@@ -37,6 +38,15 @@ x-environment: &environment
   # Only these containers are in the network; elsewhere give the nodes TLS (docs/cluster.md).
   KONTOR_CLUSTER_INSECURE_NETWORK: "true"
   KONTOR_CLUSTER_SEEDS: kontor-1:25520,kontor-2:25520,kontor-3:25520
+  # The keys of persons, in a volume that the nodes share.
+  KONTOR_PERSONAL_KEYS: /var/lib/kontor-keys
+  KONTOR_PERSONAL_MASTER_KEY: ${KONTOR_PERSONAL_MASTER_KEY:-}
+  # A volume of this machine. To outlive its disk, name s3://BUCKET/PATH and set the variables below.
+  KONTOR_BACKUP_TO: ${KONTOR_BACKUP_TO:-/var/lib/kontor-backup}
+  KONTOR_BACKUP_S3_ENDPOINT: ${KONTOR_BACKUP_S3_ENDPOINT:-}
+  KONTOR_BACKUP_S3_REGION: ${KONTOR_BACKUP_S3_REGION:-}
+  KONTOR_BACKUP_S3_ACCESS_KEY: ${KONTOR_BACKUP_S3_ACCESS_KEY:-}
+  KONTOR_BACKUP_S3_SECRET_KEY: ${KONTOR_BACKUP_S3_SECRET_KEY:-}
 
 services:
   cassandra:
@@ -86,7 +96,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-1
-    volumes: ["kontor-1:/var/lib/kontor"]
+    volumes: ["kontor-1:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
 
   kontor-2:
     <<: *node
@@ -94,7 +104,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-2
-    volumes: ["kontor-2:/var/lib/kontor"]
+    volumes: ["kontor-2:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
 
   kontor-3:
     <<: *node
@@ -102,7 +112,21 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-3
-    volumes: ["kontor-3:/var/lib/kontor"]
+    volumes: ["kontor-3:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+
+  # Backs up the running cluster once an hour, and a minute after a failure.
+  backup:
+    <<: *node
+    # The shell alone would ignore the signal to stop.
+    init: true
+    entrypoint: ["sh", "-c", "while :; do if kontor backup; then sleep 3600; else sleep 60; fi; done"]
+    environment: *environment
+    volumes: ["backup-work:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+    healthcheck:
+      disable: true
+    depends_on:
+      kontor-1:
+        condition: service_healthy
 
   balancer:
     image: haproxy:3.2
@@ -120,3 +144,6 @@ volumes:
   kontor-1:
   kontor-2:
   kontor-3:
+  personal-keys:
+  backup:
+  backup-work:

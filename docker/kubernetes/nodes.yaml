@@ -70,6 +70,10 @@ spec:
           envFrom:
             - configMapRef:
                 name: kontor-config
+            - configMapRef:
+                name: kontor-backup
+            - secretRef:
+                name: kontor-backup
           env:
             - name: POD_NAME
               valueFrom:
@@ -140,6 +144,8 @@ spec:
               mountPath: /tmp
             - name: data
               mountPath: /var/lib/kontor
+            - name: personal-keys
+              mountPath: /var/lib/kontor-keys
             - name: cassandra-tls
               mountPath: /run/secrets/kontor-cassandra
               readOnly: true
@@ -147,6 +153,9 @@ spec:
               mountPath: /run/secrets/kontor-cluster
               readOnly: true
       volumes:
+        - name: personal-keys
+          persistentVolumeClaim:
+            claimName: kontor-personal-keys
         - name: cassandra-tls
           secret:
             secretName: kontor-cassandra-tls
@@ -158,7 +167,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
-        # All data is in Cassandra; this volume holds caches, which a new pod rebuilds.
+        # The data is in Cassandra; this volume holds caches, which a new pod rebuilds.
         - name: data
           emptyDir:
             sizeLimit: 1Gi

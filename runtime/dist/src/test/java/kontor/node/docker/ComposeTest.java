@@ -55,7 +55,7 @@ class ComposeTest {
 
     @Test
     void aNodeMayDoNoMoreThanItMust() {
-        for (var name : List.of("schema", "kontor-1")) {
+        for (var name : List.of("schema", "kontor-1", "backup")) {
             assertThat(service(name).path("read_only").asBoolean()).isTrue();
             assertThat(service(name).path("user").asText()).isEqualTo("10001:10001");
             assertThat(service(name).at("/cap_drop/0").asText()).isEqualTo("ALL");
@@ -65,13 +65,30 @@ class ComposeTest {
 
     @Test
     void theNodesKnowTheirVariables() {
-        for (var name : List.of("schema", "kontor-1")) {
+        for (var name : List.of("schema", "kontor-1", "backup")) {
             var variables = service(name).path("environment").properties().stream()
                     .map(Entry::getKey)
                     .toList();
             assertThat(variables).hasSizeGreaterThan(8);
             assertThat(Repository.explained()).as(name).containsAll(variables);
         }
+    }
+
+    @Test
+    void theNodesAndTheBackupShareThePersonsKeysAndThePlace() {
+        for (var name : List.of("kontor-1", "kontor-2", "kontor-3", "backup")) {
+            var environment = service(name).path("environment");
+            var keys = environment.path("KONTOR_PERSONAL_KEYS").asText();
+            var place = environment.path("KONTOR_BACKUP_TO").asText().replaceAll(".*:-|}", "");
+
+            assertThat(service(name).path("volumes"))
+                    .extracting(JsonNode::asText)
+                    .contains("personal-keys:" + keys, "backup:" + place);
+            assertThat(environment.has("KONTOR_PERSONAL_MASTER_KEY")).isTrue();
+            assertThat(Repository.read("docker/Dockerfile"))
+                    .contains("-o 10001 -g 10001 -m 0700 " + keys + " " + place);
+        }
+        assertThat(service("backup").at("/entrypoint/2").asText()).contains("kontor backup;");
     }
 
     @Test

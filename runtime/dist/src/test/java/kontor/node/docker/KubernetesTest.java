@@ -8,10 +8,14 @@ import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.JSON;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.TreeSet;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
+import kontor.node.config.NodeConfig;
+import kontor.store.place.Place;
+import kontor.store.place.Places;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +49,10 @@ class KubernetesTest {
 
     private static JsonNode pod() {
         return manifest("StatefulSet", "kontor").at("/spec/template");
+    }
+
+    private static JsonNode backupPod() {
+        return manifest("CronJob", "kontor-backup").at("/spec/jobTemplate/spec/template");
     }
 
     private static JsonNode container() {
@@ -110,6 +118,7 @@ class KubernetesTest {
             assertThat(selector.properties()).isNotEmpty();
             assertThat(node.properties()).containsAll(selector.properties());
             assertThat(job.properties()).doesNotContainSequence(selector.properties());
+            assertThat(backupPod().at("/metadata/labels").properties()).doesNotContainSequence(selector.properties());
         });
     }
 
@@ -190,6 +199,44 @@ class KubernetesTest {
         assertThat(Json.text(manifest("Job", "kontor-schema"))).contains(mount("cassandra-tls"));
     }
 
+    @Test
+    void theNodesAndTheBackupShareThePersonsKeysAndThePlace() {
+        var data = manifest("ConfigMap", "kontor-backup").path("data");
+        var backup = backupPod().at("/spec/containers/0");
+
+        assertThat(data.path("KONTOR_PERSONAL_KEYS").asText()).isEqualTo(mount("personal-keys"));
+        assertThat(backup.path("args")).extracting(JsonNode::asText).containsExactly("backup");
+        assertThat(backup.path("envFrom")).isEqualTo(container().path("envFrom"));
+        assertThat(backup.path("envFrom").findValuesAsText("name"))
+                .containsExactly("kontor-config", "kontor-backup", "kontor-backup");
+        assertThat(container().path("volumeMounts")).containsAll(backup.path("volumeMounts"));
+        for (var template : List.of(pod(), backupPod())) {
+            assertThat(template.at("/spec/volumes/0/name").asText()).isEqualTo("personal-keys");
+            var claim = template.at("/spec/volumes/0/persistentVolumeClaim/claimName")
+                    .asText();
+            assertThat(manifest("PersistentVolumeClaim", claim)
+                            .at("/spec/accessModes/0")
+                            .asText())
+                    .isEqualTo("ReadWriteMany");
+        }
+    }
+
+    @Test
+    void theSecretOfTheInstructionsCompletesTheSettingsOfTheBackup() {
+        var variables = new HashMap<String, String>();
+        manifest("ConfigMap", "kontor-backup")
+                .path("data")
+                .properties()
+                .forEach(one -> variables.put(one.getKey(), one.getValue().asText()));
+        Repository.variables(Repository.read(FOLDER + "kustomization.yaml"))
+                .forEach(name -> variables.put(name, "s".repeat(32)));
+
+        var config = NodeConfig.load(null, variables);
+
+        assertThat(Places.ofBackup(config.source())).map(Place::address).contains(variables.get("KONTOR_BACKUP_TO"));
+        assertThat(config.personal().masterKeys()).hasSize(1);
+    }
+
     private static String mount(String volume) {
         for (var mount : container().path("volumeMounts")) {
             if (mount.path("name").asText().equals(volume)) {
@@ -227,7 +274,8 @@ class KubernetesTest {
 
     @Test
     void aNodeMayDoNoMoreThanItMust() {
-        for (var template : List.of(pod(), manifest("Job", "kontor-schema").at("/spec/template"))) {
+        for (var template :
+                List.of(pod(), backupPod(), manifest("Job", "kontor-schema").at("/spec/template"))) {
             var spec = template.path("spec");
             assertThat(spec.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
             assertThat(spec.at("/securityContext/runAsUser").asInt()).isEqualTo(10001);
