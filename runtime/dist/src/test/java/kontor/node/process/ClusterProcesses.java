@@ -5,8 +5,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -15,7 +15,7 @@ import kontor.node.history.Nodes;
 import kontor.testkit.FreePorts;
 
 /**
- * Several nodes as processes on one Cassandra. Their traffic to each other and to Cassandra goes through wires that a
+ * Several nodes as processes on one store. Their traffic to each other and to the store goes through wires that a
  * test can cut.
  */
 final class ClusterProcesses implements AutoCloseable {
@@ -32,12 +32,11 @@ final class ClusterProcesses implements AutoCloseable {
     private ClusterProcesses() {}
 
     /** Starts this many nodes, with the folder's {@code kontor.conf} if there is one, and waits until all are ready. */
-    static ClusterProcesses start(
-            Path folder, int cassandra, int count, List<Path> businesses, String keyspace, List<String> flags)
+    static ClusterProcesses start(Path folder, ClusterStore store, int count, List<Path> businesses)
             throws IOException {
         var cluster = new ClusterProcesses();
         try {
-            cluster.launch(folder, cassandra, count, businesses, keyspace, flags);
+            cluster.launch(folder, store, count, businesses);
             cluster.awaitReady();
             return cluster;
         } catch (IOException | RuntimeException e) {
@@ -48,12 +47,10 @@ final class ClusterProcesses implements AutoCloseable {
 
     static ClusterProcesses start(Path folder, int cassandra, int count, List<Path> businesses, String keyspace)
             throws IOException {
-        return start(folder, cassandra, count, businesses, keyspace, NodeProcess.FLAGS);
+        return start(folder, ClusterStore.cassandra(cassandra, keyspace), count, businesses);
     }
 
-    private void launch(
-            Path folder, int cassandra, int count, List<Path> businesses, String keyspace, List<String> flags)
-            throws IOException {
+    private void launch(Path folder, ClusterStore store, int count, List<Path> businesses) throws IOException {
         var binds = new ArrayList<Integer>();
         var ports = new ArrayList<Integer>();
         for (int i = 0; i < count; i++) {
@@ -67,27 +64,15 @@ final class ClusterProcesses implements AutoCloseable {
         var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         for (int i = 0; i < count; i++) {
             var number = i;
-            var store = new Wire(cassandra, _ -> number, (from, forth) -> forth || !unanswered.contains(from));
-            wires.add(store);
+            var environment = new HashMap<>(store.environment().through(port -> wireToStore(number, port)));
             var conf = folder.resolve("kontor.conf");
-            var environment = Map.of(
-                    "KONTOR_CONF",
-                    Files.exists(conf) ? conf.toString() : "",
-                    "KONTOR_STORE",
-                    "cassandra",
-                    "KONTOR_CASSANDRA_CONTACT_POINTS",
-                    "127.0.0.1:" + store.port(),
-                    "KONTOR_CASSANDRA_DATACENTER",
-                    "datacenter1",
-                    "KONTOR_CASSANDRA_KEYSPACE",
-                    keyspace,
-                    "KONTOR_CLUSTER_HOST",
-                    "127.0.0.1",
-                    "KONTOR_CLUSTER_PORT",
-                    Integer.toString(ports.get(i)),
-                    "KONTOR_CLUSTER_SEEDS",
-                    seeds);
-            var own = new ArrayList<>(flags);
+            environment.put("KONTOR_CONF", Files.exists(conf) ? conf.toString() : "");
+            environment.put("KONTOR_CLUSTER_HOST", "127.0.0.1");
+            environment.put("KONTOR_CLUSTER_PORT", Integer.toString(ports.get(i)));
+            if (store.needsSeeds()) {
+                environment.put("KONTOR_CLUSTER_SEEDS", seeds);
+            }
+            var own = new ArrayList<>(NodeProcess.FLAGS);
             own.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
             own.add("-Dpekko.remote.artery.bind.port=" + binds.get(i));
             nodes.add(NodeProcess.launch(
@@ -97,6 +82,12 @@ final class ClusterProcesses implements AutoCloseable {
                 nodes.getFirst().awaitReady();
             }
         }
+    }
+
+    private int wireToStore(int node, int port) throws IOException {
+        var wire = new Wire(port, _ -> node, (from, forth) -> forth || !unanswered.contains(from));
+        wires.add(wire);
+        return wire.port();
     }
 
     /** Returns the node that a connection comes from, or -1. */
@@ -120,7 +111,7 @@ final class ClusterProcesses implements AutoCloseable {
         return new Nodes(nodes.stream().map(NodeProcess::url).toList());
     }
 
-    /** Cuts a node off from the other nodes; clients and Cassandra still reach it. */
+    /** Cuts a node off from the other nodes; clients and the store still reach it. */
     void cutOff(int node) {
         apart.add(node);
     }
@@ -130,7 +121,7 @@ final class ClusterProcesses implements AutoCloseable {
         apart.clear();
     }
 
-    /** Holds back Cassandra's responses to a node, so that its writes succeed without its knowing. */
+    /** Holds back the store's responses to a node, so that its writes succeed without its knowing. */
     void holdAnswersOfStore(int node) {
         unanswered.add(node);
     }

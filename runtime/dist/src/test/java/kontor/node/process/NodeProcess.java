@@ -134,7 +134,7 @@ final class NodeProcess implements AutoCloseable {
         command.addAll(options);
         businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
         var builder = new ProcessBuilder(
-                        environment.containsKey("KONTOR_CLUSTER_SEEDS") ? command : LowPriority.of(command))
+                        environment.containsKey("KONTOR_CLUSTER_PORT") ? command : LowPriority.of(command))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("node.log").toFile()));
@@ -159,7 +159,7 @@ final class NodeProcess implements AutoCloseable {
 
     /** Whether a node of a cluster gave up its start at one of its own timeouts. Its supervisor would start it again. */
     private boolean wasHeldUp() throws IOException {
-        return environment.containsKey("KONTOR_CLUSTER_SEEDS")
+        return environment.containsKey("KONTOR_CLUSTER_PORT")
                 && START_TIMED_OUT.matcher(log().substring(earlierLog)).find();
     }
 

@@ -1,0 +1,36 @@
+package kontor.node.process;
+
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * The store of a cluster of processes, as its nodes are told of it.
+ *
+ * @param needsSeeds whether the nodes must be given each other's addresses
+ */
+record ClusterStore(boolean needsSeeds, Environment environment) {
+    /** Makes the variables of one node. */
+    interface Environment {
+        Map<String, String> through(Wiring wiring) throws IOException;
+    }
+
+    /** Lays the wires between one node and the store. */
+    interface Wiring {
+        /** Returns the port of a new wire to this loopback port. */
+        int to(int port) throws IOException;
+    }
+
+    static ClusterStore cassandra(int port, String keyspace) {
+        return new ClusterStore(
+                true,
+                wiring -> Map.of(
+                        "KONTOR_STORE",
+                        "cassandra",
+                        "KONTOR_CASSANDRA_CONTACT_POINTS",
+                        "127.0.0.1:" + wiring.to(port),
+                        "KONTOR_CASSANDRA_DATACENTER",
+                        "datacenter1",
+                        "KONTOR_CASSANDRA_KEYSPACE",
+                        keyspace));
+    }
+}

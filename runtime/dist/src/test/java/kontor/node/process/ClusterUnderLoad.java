@@ -1,0 +1,212 @@
+package kontor.node.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import kontor.node.Patience;
+import kontor.node.history.Entry.Sent;
+import kontor.node.history.HistoryReader;
+import kontor.node.history.Ledger;
+import kontor.node.history.LoadDriver;
+import kontor.node.history.Nodes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/**
+ * Nodes as processes on a store, under load, and the faults that a test can cause among them. After each fault, every
+ * entry that was acknowledged, and every effect of it, is there once. A subclass starts a store and chooses the faults.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class ClusterUnderLoad {
+    /** The seconds of load before and after a fault. */
+    static final int CALM = Chaos.size(2, 5);
+
+    static final int CLIENTS = 12;
+    /** Low enough for two cores to keep up, next to everything else that runs on them. */
+    static final double PER_SECOND = Chaos.size(6, 12);
+
+    /** The least seconds that a node is paused. It is always paused until the others have taken over. */
+    private static final int STILL = Chaos.size(0, 90);
+    /** Each shard costs a claim and a recovery at each takeover, and adds no other case. */
+    private static final int SHARDS = Chaos.size(18, 128);
+    /** Enough subjects to reach shards on every node. */
+    private static final int SUBJECTS = 48;
+
+    private final long seed = System.nanoTime();
+    final Random random = new Random(seed);
+    private final List<Sent> all = new ArrayList<>();
+    private Instant ready;
+    private HistoryReader reader;
+    ClusterProcesses cluster;
+    Nodes clients;
+    LoadDriver load;
+
+    /** Something that a test does to the nodes or the store. */
+    interface Fault {
+        void happen() throws IOException;
+    }
+
+    /** Starts the nodes on a store that runs. */
+    void startNodes(Path folder, ClusterStore store, int count) throws IOException {
+        say("seed " + seed);
+        var began = Instant.now();
+        Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
+        cluster = ClusterProcesses.start(folder, store, count, List.of(BusinessJar.of(folder, Ledger.class)));
+        clients = cluster.clients();
+        reader = new HistoryReader(clients);
+        ready = Instant.now();
+        say(count + " nodes are ready after " + Duration.between(began, ready).toSeconds() + " s");
+    }
+
+    void stopNodes() {
+        if (cluster != null) {
+            clients.close();
+            cluster.close();
+        }
+    }
+
+    @BeforeEach
+    void everybodyIsThere() throws IOException {
+        cluster.makeWhole();
+    }
+
+    @AfterEach
+    void clientsRest() {
+        if (load != null) {
+            load.stop();
+        }
+    }
+
+    /** Causes a fault while clients send, and then compares what they were told with what the nodes have. */
+    void underLoad(String era, Fault fault) throws IOException {
+        load(era);
+        pass(CALM);
+        var from = load.rates().second();
+        fault.happen();
+        nothingIsLostOrDoubled(from);
+    }
+
+    void kill(int node) throws IOException {
+        cluster.node(node).kill();
+        takeover("node " + node + " was killed");
+        cluster.node(node).restart();
+    }
+
+    void restart(int node) throws IOException {
+        assertThat(cluster.node(node).stop()).isIn(0, 143);
+        cluster.node(node).restart();
+    }
+
+    /** Pauses a node for longer than the takeover. */
+    void freeze(int node) throws IOException {
+        cluster.node(node).pause();
+        wakeAfterTakeover(node, "node " + node + " was stopped");
+    }
+
+    /** Pauses a node when its writes are in the store but the responses are still in transit. */
+    void freezeBeforeAcknowledgement(int node) throws IOException {
+        cluster.holdAnswersOfStore(node);
+        LockSupport.parkNanos(Duration.ofMillis(100 + random.nextInt(200)).toNanos());
+        cluster.node(node).pause();
+        cluster.releaseAnswersOfStore();
+        wakeAfterTakeover(node, "node " + node + " was stopped between write and acknowledgement");
+    }
+
+    private void wakeAfterTakeover(int node, String after) throws IOException {
+        var from = load.rates().second();
+        takeover(after);
+        pass(STILL - (load.rates().second() - from));
+        cluster.node(node).resume();
+        await("the node that was away leaves", () -> !cluster.node(node).isAlive());
+        cluster.node(node).restart();
+    }
+
+    /** Pauses nodes at random, each time for less than the takeover. */
+    void freezeForMoments() {
+        for (int i = 0; i < 15; i++) {
+            var node = cluster.node(random.nextInt(cluster.size()));
+            node.pause();
+            LockSupport.parkNanos(Duration.ofMillis(random.nextInt(1_500)).toNanos());
+            node.resume();
+            LockSupport.parkNanos(Duration.ofMillis(random.nextInt(300)).toNanos());
+        }
+    }
+
+    /** Takes the store or a part of it away for some seconds, and waits until every shard answers again. */
+    void outage(Fault begin, int seconds, Fault end) throws IOException {
+        begin.happen();
+        pass(seconds);
+        end.happen();
+        takeover("the store was back");
+    }
+
+    /** The state after each fault is final: no node that was away has added to it later. */
+    void allIsStillThereOnce() throws IOException {
+        load("last");
+        pass(CALM);
+        load.stop();
+        all.addAll(load.sent());
+        assertThat(reader.check(all, "", ready)).as(cluster.logs()).isEmpty();
+    }
+
+    void load(String era) {
+        load = new LoadDriver(clients, era, PER_SECOND, random.nextLong()).start(CLIENTS);
+    }
+
+    /** How long it takes from now until every shard answers. */
+    void takeover(String after) {
+        var took = load.probe(SUBJECTS);
+        assertThat(took).as(load.surprises().toString()).hasSize(SUBJECTS);
+        say("%s; every shard answered after %.1f s, three quarters after %.1f s, half of them after %.2f s"
+                .formatted(
+                        after,
+                        took.getLast() / 1e3,
+                        took.get(took.size() * 3 / 4) / 1e3,
+                        took.get(took.size() / 2) / 1e3));
+    }
+
+    void nothingIsLostOrDoubled(int from) throws IOException {
+        var to = load.rates().second();
+        pass(CALM);
+        load.stop();
+        say("%s: %d entries; %s; sent again %s"
+                .formatted(load.era(), load.sent().size(), load.rates().table(from, to), load.again()));
+        assertThat(load.surprises()).as(cluster.logs()).isEmpty();
+        var faults = reader.check(load.sent(), load.era(), load.began());
+        assertThat(faults).as(cluster.logs()).isEmpty();
+        all.addAll(load.sent());
+    }
+
+    void await(String what, BooleanSupplier condition) throws IOException {
+        var until = System.nanoTime() + Patience.USUAL.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime()).as(what + cluster.logs()).isLessThan(until);
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+
+    /** Lets time pass under load. */
+    static void pass(long seconds) {
+        var until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
+            LockSupport.parkNanos(left);
+        }
+    }
+
+    void say(String what) {
+        System.err.println(getClass().getSimpleName() + ": " + what);
+    }
+}
