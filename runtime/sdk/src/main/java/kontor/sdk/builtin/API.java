@@ -108,7 +108,8 @@ public interface API {
             if (!allowance.allowed()) {
                 headers.put(
                         "Retry-After",
-                        Long.toString(allowance.retryAfter().plusMillis(999).toSeconds()));
+                        Long.toString(
+                                allowance.retryAfter().plusNanos(999_999_999).toSeconds()));
             }
             return headers;
         }
