@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.node.config.NodeConfig;
@@ -46,7 +47,8 @@ final class BackupCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to create; it must not exist. For a cluster: the place. With --verify: the same as --from.")
+            description =
+                    "The file to create; it must not exist. For a cluster: the place. With --verify: the same as --from.")
     private @Nullable String target;
 
     @Option(names = "--verify", description = "Check the continuous backup instead.")
@@ -56,15 +58,26 @@ final class BackupCommand extends BaseCommand {
     private @Nullable String from;
 
     @Option(
+            names = "--newer-than",
+            paramLabel = "TIME",
+            converter = MomentConverter.class,
+            description = "With --verify: exit with 1 if the backup ends before this moment, or age such as 1h.")
+    private @Nullable Instant newerThan;
+
+    @Option(
             names = "--json",
             description =
-                    "Print a JSON object with file and bytes; for a cluster: archive, moment, bytes, nodes, heldMillis and dropped;" + " with --verify: intact, moment, entities and problems.")
+                    "Print a JSON object with file and bytes; for a cluster: archive, moment, bytes, nodes, heldMillis and dropped;"
+                            + " with --verify: intact, moment, entities and problems.")
     private boolean json;
 
     @Override
     int execute() {
         if (verify) {
             return rehearse(folder.config());
+        }
+        if (newerThan != null) {
+            throw usage("--newer-than needs --verify");
         }
         if (from == null) {
             var config = folder.config();
@@ -89,9 +102,14 @@ final class BackupCommand extends BaseCommand {
     private int rehearse(NodeConfig config) {
         var place =
                 Restoration.place(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
-        var result = ScratchFolder.use(config, scratch -> ArchiveRestoration.applies(config, place, null) ? new ArchiveRestoration(config, place, scratch, err()).rehearse() : new Restoration(config, place, scratch, err()).rehearse());
+        var result = ScratchFolder.use(
+                config,
+                scratch -> ArchiveRestoration.applies(config, place, null)
+                        ? new ArchiveRestoration(config, place, scratch, err()).rehearse()
+                        : new Restoration(config, place, scratch, err()).rehearse());
         var problems = result.problems();
         var moment = result.restored().moment();
+        var isStale = newerThan != null && moment.isBefore(newerThan);
         if (json) {
             out().println(Json.text(Json.object()
                     .put("intact", problems.isEmpty())
@@ -106,7 +124,11 @@ final class BackupCommand extends BaseCommand {
             out().println("the last moment that can be reached is " + moment);
         }
         result.remarks().forEach(remark -> err().println(Text.plain(remark)));
-        return problems.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+        if (isStale) {
+            err().println(Code.BACKUP_BEHIND + " the backup ends at " + moment + ", and should reach " + newerThan
+                    + "; check that it is still being written");
+        }
+        return problems.isEmpty() && !isStale ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     private int copy(NodeConfig config, Path file) {

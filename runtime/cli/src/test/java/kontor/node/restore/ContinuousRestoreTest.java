@@ -174,6 +174,19 @@ final class ContinuousRestoreTest {
     }
 
     @Test
+    void aRehearsalFailsIfTheBackupIsOlderThanItShouldBe() {
+        var from = backup().toString();
+        assertThat(kontor("backup", "--verify", "--from", from, "--newer-than", "1d")
+                        .exit())
+                .isZero();
+
+        var stale = kontor("backup", "--verify", "--from", from, "--newer-than", "0s");
+
+        assertThat(stale.exit()).isEqualTo(1);
+        assertThat(stale.err()).contains("KON-3720", "the backup ends at");
+    }
+
+    @Test
     void aFolderWithFilesAPlaceWithoutABackupAndAMomentBeforeItAreRefused() throws IOException {
         assertThat(restore(folder.resolve("nothing")).err()).contains("KON-3722");
         assertThat(restore(backup(), "--at", "30d").err()).contains("KON-3724", "the first moment after it is");
