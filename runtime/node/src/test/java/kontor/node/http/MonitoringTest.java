@@ -14,10 +14,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.examples.saas.AcmeAnalytics;
 import kontor.kernel.model.Json;
+import kontor.node.TestNode;
+import kontor.node.access.Caller;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -38,12 +44,26 @@ class MonitoringTest {
 
     private static final String DOUBLED = "kontor_store_store_";
 
+    private static List<String> ofBackup = List.of();
+
     private final Client node;
     private final Map<String, Set<String>> labels = new HashMap<>();
     private final Map<String, String> families = new HashMap<>();
 
     MonitoringTest(Client node) {
         this.node = node;
+    }
+
+    @BeforeAll
+    static void scrapeANodeWithABackup(@TempDir Path place) {
+        try (var node = TestNode.start(null, Map.of("KONTOR_BACKUP_TO", place.toString()), AcmeAnalytics.class)) {
+            ofBackup = new Caller(node.url(), "")
+                    .get("/metrics")
+                    .text()
+                    .lines()
+                    .filter(line -> line.contains("kontor_store_backup_"))
+                    .toList();
+        }
     }
 
     @BeforeEach
@@ -53,7 +73,7 @@ class MonitoringTest {
         System.gc();
         var metrics = Client.eventually(
                 () -> node.get("/metrics"), answer -> answer.text().contains("jvm_gc_pause_seconds_sum"));
-        metrics.text().lines().forEach(line -> {
+        Stream.concat(metrics.text().lines(), ofBackup.stream()).forEach(line -> {
             var type = TYPE.matcher(line);
             var sample = SAMPLE.matcher(line);
             if (type.matches()) {
