@@ -91,6 +91,13 @@ final class Breaks {
         visible(type.getConstructors()).forEach(one -> addWithParameters(lines, "new " + name, one));
         visible(type.getMethods()).forEach(one -> {
             addWithParameters(lines, name + "." + one.getName(), one);
+            // japicmp does not see the body of a default that overrides another interface's new default.
+            if (one.getNewMethod()
+                    .filter(now -> !Modifier.isAbstract(now.getModifiers()))
+                    .isPresent()) {
+                lines.remove(name + "." + one.getName() + parameters(one) + ": "
+                        + JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE);
+            }
             add(lines, name + "." + one.getName() + parameters(one) + " returns", one.getReturnType());
         });
         return lines;
