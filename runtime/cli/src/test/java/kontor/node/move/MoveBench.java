@@ -47,7 +47,8 @@ final class MoveBench {
             }
         }
         measure(first, embedded("second"));
-        var cluster = configured("cluster", """
+        var cluster = configured(
+                "cluster", """
                 store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", keyspace = bench, timeout = 60 s } }
                 """.formatted(CassandraServer.shared().address().getPort()));
         measure(folder.resolve("second"), cluster);
@@ -77,7 +78,7 @@ final class MoveBench {
             long began = System.nanoTime();
             var printed = kontor("move", "--conf", from.toString(), "--to", to.toString());
             assertThat(printed.exit()).as(printed.err()).isZero();
-            System.out.printf(
+            System.err.printf(
                     "move %s to %s: %.1f s, at most %d MB of live heap%n",
                     from.getFileName(), to.getFileName(), (System.nanoTime() - began) / 1e9, most.get() >> 20);
         }

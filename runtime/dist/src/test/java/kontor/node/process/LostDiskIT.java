@@ -43,7 +43,7 @@ final class LostDiskIT {
     private final Map<String, Instant> acknowledged = new ConcurrentHashMap<>();
 
     private NodeProcess start() throws IOException {
-        System.out.println("LostDiskIT: seed " + seed + " (set -Dkontor.seed to repeat)");
+        System.err.println("LostDiskIT: seed " + seed + " (set -Dkontor.seed to repeat)");
         return NodeProcess.start(folder, NodeProcess.saas(), Map.of("KONTOR_BACKUP_TO", backup().toString()));
     }
 
@@ -87,7 +87,7 @@ final class LostDiskIT {
             }
         }
         lost.sort(null);
-        System.out.printf(
+        System.err.printf(
                 "LostDiskIT: %d disks lost; of acknowledged writes, the last %d ms at the median and %d ms at worst%n",
                 ROUNDS, lost.get(lost.size() / 2), lost.getLast());
     }

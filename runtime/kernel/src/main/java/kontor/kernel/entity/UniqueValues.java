@@ -94,7 +94,7 @@ public final class UniqueValues {
         return new Claim(noun.name(), value.field(), value.text(), id, version);
     }
 
-    /** Returns a claim for a store whose epochs begin anew, in which it could otherwise never be released. */
+    /** Returns a claim for a store whose epochs start again, in which it could otherwise never be released. */
     public static Claim withoutEpoch(Claim claim) {
         return new Claim(claim.noun(), claim.field(), claim.value(), claim.id(), claim.version() % VERSIONS);
     }

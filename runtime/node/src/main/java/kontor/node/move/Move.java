@@ -195,7 +195,7 @@ public final class Move {
             throw new KontorException(
                     Code.STORE_MOVED,
                     place(from) + " is marked by a move to " + ofSource.other() + " at " + ofSource.at()
-                            + ", of which this target knows nothing. To move it anew, lift the mark first: ./kontor"
+                            + ", of which this target knows nothing. To move it again, lift the mark first: ./kontor"
                             + " move --unmark with the source's --data or --conf");
         }
         if (ofTarget.isUnfinished()) {
@@ -232,7 +232,7 @@ public final class Move {
         };
     }
 
-    // Both sides are read anew, so a change of the source since the start shows too.
+    // Both sides are read again, so a change of the source since the start shows too.
     private void compare(Filling filling) {
         var archive = target.archive();
         var here = new Contents(archive::storedName);
