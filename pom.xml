@@ -27,6 +27,7 @@
     <module>runtime/store-contract</module>
     <module>runtime/store-embedded</module>
     <module>runtime/store-cassandra</module>
+    <module>runtime/store-postgres</module>
     <module>runtime/pekko</module>
     <module>runtime/ingress</module>
     <module>runtime/connectors</module>
@@ -170,6 +171,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-store-cassandra</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-store-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

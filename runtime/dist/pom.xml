@@ -172,11 +172,6 @@
           <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>org.postgresql</groupId>
-          <artifactId>postgresql</artifactId>
-          <scope>test</scope>
-        </dependency>
         <!-- For TracesIT. -->
         <dependency>
           <groupId>io.opentelemetry.proto</groupId>

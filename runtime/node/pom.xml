@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
+      <artifactId>kontor-store-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
       <artifactId>kontor-pekko</artifactId>
     </dependency>
     <dependency>
@@ -199,11 +203,6 @@
         <dependency>
           <groupId>kontor</groupId>
           <artifactId>kontor-examples-apifirst</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.postgresql</groupId>
-          <artifactId>postgresql</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

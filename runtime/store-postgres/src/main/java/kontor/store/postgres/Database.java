@@ -1,0 +1,136 @@
+package kontor.store.postgres;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** A pool of connections to the store's schema. Work blocks, and is refused with the codes of {@link Failures}. */
+final class Database implements AutoCloseable {
+    /** Makes the transaction's commit wait for the disk and for synchronous standbys, whatever the server's default is. */
+    static final String DURABLY = "SELECT set_config('synchronous_commit', 'on', true)"
+            + " WHERE current_setting('synchronous_commit') IN ('off', 'local')";
+
+    // The server ends the transaction of a frozen node, whose locks others may be waiting for.
+    private static final String WRITING = "BEGIN ISOLATION LEVEL READ COMMITTED;"
+            + " SET LOCAL idle_in_transaction_session_timeout = '10s'; " + DURABLY;
+    private static final String READING = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
+            + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
+            + " SET LOCAL jit = off";
+
+    private final PostgresSettings settings;
+    private final HikariDataSource pool;
+
+    /** Work with a connection. */
+    interface Work<T extends @Nullable Object> {
+        T with(Session session) throws SQLException;
+    }
+
+    /** Connects once, so that a wrong address or password is refused at once, and then keeps up to so many connections. */
+    Database(PostgresSettings settings, String purpose, int connections) {
+        this.settings = settings;
+        var connector = new Connector(settings);
+        try {
+            connector.getConnection().close();
+        } catch (SQLException e) {
+            throw Failures.of(e, settings);
+        }
+        var config = new HikariConfig();
+        config.setPoolName("kontor-postgres-" + purpose);
+        config.setDataSource(connector);
+        config.setMaximumPoolSize(connections);
+        config.setMinimumIdle(1);
+        config.setConnectionTimeout(settings.timeout().toMillis());
+        config.setValidationTimeout(settings.timeout().toMillis() / 2);
+        config.setInitializationFailTimeout(-1);
+        pool = new HikariDataSource(config);
+    }
+
+    PostgresSettings settings() {
+        return settings;
+    }
+
+    /** Runs work in which each statement is a transaction of its own. */
+    <T extends @Nullable Object> T read(Work<T> work) {
+        try {
+            return attempt(work);
+        } catch (SQLException e) {
+            throw Failures.of(e, settings);
+        }
+    }
+
+    /** Like {@link #read}, for a caller that tells PostgreSQL's errors apart. */
+    <T extends @Nullable Object> T attempt(Work<T> work) throws SQLException {
+        if (pool.isClosed()) {
+            throw new KontorException(Code.STORE_CLOSED, "the store is closed");
+        }
+        try (var connection = pool.getConnection()) {
+            try {
+                return work.with(new Session(connection, '"' + settings.schema() + '"'));
+            } catch (SQLException e) {
+                if (Failures.state(e).equals(Failures.READ_ONLY)) {
+                    // The address may lead to the primary by now.
+                    pool.evictConnection(connection);
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Runs reads that see one state of the database. */
+    <T extends @Nullable Object> T snapshot(Work<T> work) {
+        return read(session -> within(session, READING, work));
+    }
+
+    /** Runs work in one transaction, which is durable when this returns. After KON-3800 it may have been committed or not. */
+    <T extends @Nullable Object> T transaction(Work<T> work) {
+        return read(session -> transaction(session, work));
+    }
+
+    static <T extends @Nullable Object> T transaction(Session session, Work<T> work) throws SQLException {
+        return within(session, WRITING, work);
+    }
+
+    private static <T extends @Nullable Object> T within(Session session, String begin, Work<T> work)
+            throws SQLException {
+        try {
+            session.update(begin);
+            var result = work.with(session);
+            session.update("COMMIT");
+            return result;
+        } catch (SQLException | RuntimeException | Error e) {
+            rollBack(session.connection(), e);
+            throw e;
+        }
+    }
+
+    /** Ends a transaction that has failed, so that the connection can be used again. */
+    static void rollBack(Connection connection, Throwable failure) {
+        try (var statement = connection.createStatement()) {
+            statement.execute("ROLLBACK");
+        } catch (SQLException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** Runs blocking work on a thread of its own. */
+    static <T extends @Nullable Object> CompletionStage<T> async(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
+    }
+
+    /** Returns the number of connections in use. */
+    int busy() {
+        return pool.isClosed() ? 0 : pool.getHikariPoolMXBean().getActiveConnections();
+    }
+
+    @Override
+    public void close() {
+        pool.close();
+    }
+}

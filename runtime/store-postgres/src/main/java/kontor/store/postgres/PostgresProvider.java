@@ -1,0 +1,25 @@
+package kontor.store.postgres;
+
+import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.StoreOptions;
+import kontor.store.spi.StoreProvider;
+
+/** Internal: reads {@code kontor.store.postgres}. */
+public final class PostgresProvider implements StoreProvider {
+    static final String NAME = "postgres";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public ConfiguredStore configure(StoreOptions source, boolean production) {
+        return new ConfiguredPostgres(new PostgresSettings(
+                PostgresUrl.parse(source.text("store.postgres.url"), source.secret("store.postgres.password-file")),
+                source.text("store.postgres.schema"),
+                source.number("store.postgres.connections"),
+                source.duration("store.postgres.timeout"),
+                source.bytes("store.postgres.queue")));
+    }
+}
