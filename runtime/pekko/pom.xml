@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-coordination_${scala.binary}</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary}</artifactId>
     </dependency>
     <dependency>

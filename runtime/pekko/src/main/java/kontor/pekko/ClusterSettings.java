@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import kontor.kernel.port.Roster;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of this node, as dotted numbers; shards move to the newest version
  * @param store the identity of the cluster's store; nodes with a different store cannot join
  * @param patience the timeout for joining
+ * @param roster the store's list of members, which replaces the seeds and decides a split; null if the store has none. The node closes it
  */
 public record ClusterSettings(
         String host,
@@ -26,7 +28,21 @@ public record ClusterSettings(
         @Nullable Tls tls,
         String version,
         String store,
-        Duration patience) {
+        Duration patience,
+        @Nullable Roster roster) {
+    /** Creates the settings for a store without a roster. */
+    public ClusterSettings(
+            String host,
+            int port,
+            String bind,
+            List<String> seeds,
+            @Nullable Tls tls,
+            String version,
+            String store,
+            Duration patience) {
+        this(host, port, bind, seeds, tls, version, store, patience, null);
+    }
+
     /**
      * Keys and certificates for mutual TLS.
      *

@@ -1,15 +1,10 @@
 package kontor.pekko;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import kontor.kernel.port.Gateway;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -23,14 +18,11 @@ import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
-import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.apache.pekko.cluster.typed.Subscribe;
 import org.jspecify.annotations.Nullable;
 
 /** This node's membership in the cluster: joining, the list of members, and leadership. */
 final class Membership {
-    private static final int CONNECT_MILLIS = 1_000;
-
     private final ActorSystem<?> system;
     private final Cluster cluster;
     private final @Nullable ClusterSettings settings;
@@ -43,37 +35,39 @@ final class Membership {
     }
 
     /**
-     * Joins the cluster, or forms a new one if no seed answers and this node is the first seed. Returns when the node is a
-     * member. Fails with KON-1205 on a timeout, and with KON-1206 if the cluster rejects the node.
+     * Joins the cluster or forms one, and returns when the node is a member. Fails with KON-1205 on a timeout, and with KON-1206 if
+     * the cluster rejects the node.
      */
-    void join() {
+    void join(@Nullable RosterSeat seat) {
         var self = cluster.selfMember().address();
         if (settings == null) {
             cluster.manager().tell(Join.create(self));
             return;
         }
-        var seeds = settings.seeds().stream().map(this::address).toList();
-        cluster.manager().tell(new JoinSeedNodes(seeds));
+        var classic = org.apache.pekko.cluster.Cluster.get(system);
+        Discovery discovery =
+                seat == null ? new Discovery.BySeeds(classic, settings.seeds()) : new Discovery.ByRoster(classic, seat);
         var until = System.nanoTime() + settings.patience().toNanos();
         while (cluster.selfMember().status() != MemberStatus.up()) {
             var reason = CoordinatedShutdown.get(system).getShutdownReason();
             if (reason.isPresent()) {
-                throw refused(reason.get(), settings);
+                throw refused(reason.get(), settings, discovery);
             }
             if (System.nanoTime() > until) {
                 throw new KontorException(
                         Code.CLUSTER_NOT_JOINED,
                         "this node (" + self.hostPort() + ") could not join a cluster within "
-                                + settings.patience().toSeconds() + " s. " + describeSeeds(settings, self));
+                                + settings.patience().toSeconds() + " s. " + discovery.obstacles());
             }
+            discovery.proceed();
             pause();
         }
-    }
-
-    private Address address(String seed) {
-        int colon = seed.lastIndexOf(':');
-        return new Address(
-                "pekko", system.name(), seed.substring(0, colon), Integer.parseInt(seed.substring(colon + 1)));
+        if (!discovery.confirm()) {
+            throw new KontorException(
+                    Code.CLUSTER_NOT_JOINED,
+                    "the store does not list the nodes that this one has joined at "
+                            + String.join(", ", discovery.contacts()) + " any more; start it again");
+        }
     }
 
     private static void pause() {
@@ -86,8 +80,9 @@ final class Membership {
         }
     }
 
-    private static KontorException refused(CoordinatedShutdown.Reason reason, ClusterSettings settings) {
-        var seeds = String.join(", ", settings.seeds());
+    private static KontorException refused(
+            CoordinatedShutdown.Reason reason, ClusterSettings settings, Discovery discovery) {
+        var seeds = String.join(", ", discovery.contacts());
         return reason instanceof CoordinatedShutdown.IncompatibleConfigurationDetectedReason$
                 ? new KontorException(
                         Code.OTHER_CLUSTER,
@@ -104,34 +99,8 @@ final class Membership {
     /** Describes why the node has left the cluster. */
     static String describe(CoordinatedShutdown.Reason reason) {
         return reason instanceof CoordinatedShutdown.ClusterDowningReason$
-                ? "the other nodes considered it dead, or it found itself on the smaller side of a split"
+                ? "the other nodes considered it dead, or it found itself on the losing side of a split"
                 : reason.getClass().getSimpleName().replace("Reason$", "");
-    }
-
-    // Describes, seed by seed, what prevents joining.
-    private static String describeSeeds(ClusterSettings settings, Address self) {
-        var first = settings.seeds().getFirst();
-        var found = settings.seeds().stream()
-                .filter(seed ->
-                        !seed.equals(self.hostPort()) && !self.hostPort().endsWith("@" + seed))
-                .map(seed -> seed + " " + describeSeed(seed))
-                .collect(Collectors.joining("; "));
-        return "Seeds asked: " + (found.isEmpty() ? "none but itself" : found) + ". Only the first seed (" + first
-                + ") may form a new cluster: check that it is running; that all nodes have the same seeds, and agree on whether"
-                + " TLS is used; and that names and ports (KONTOR_CLUSTER_HOST, KONTOR_CLUSTER_PORT) are those in the seeds";
-    }
-
-    private static String describeSeed(String seed) {
-        int colon = seed.lastIndexOf(':');
-        var host = seed.substring(0, colon);
-        try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, Integer.parseInt(seed.substring(colon + 1))), CONNECT_MILLIS);
-            return "can be connected to, but did not let this node in";
-        } catch (UnknownHostException e) {
-            return "has a name that cannot be resolved";
-        } catch (IOException e) {
-            return "cannot be connected to (" + e.getMessage() + ")";
-        }
     }
 
     /** Runs the action whenever a node has left or is considered dead. Requests to that node will never be answered. */

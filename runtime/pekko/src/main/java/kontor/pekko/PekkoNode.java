@@ -52,12 +52,14 @@ public final class PekkoNode implements AutoCloseable {
     private final ActorSystem<Void> system;
     private final NodeContext context;
     private final Membership membership;
+    private final @Nullable RosterSeat seat;
     private final @Nullable ShardProbe probe;
     private final LocalGateway gateway;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile boolean closing;
 
-    private PekkoNode(ActorSystem<Void> system, NodeContext context, Membership membership) {
+    private PekkoNode(ActorSystem<Void> system, NodeContext context, Membership membership, @Nullable RosterSeat seat) {
+        this.seat = seat;
         this.system = system;
         this.context = context;
         this.membership = membership;
@@ -126,26 +128,31 @@ public final class PekkoNode implements AutoCloseable {
         if (settings.clustered() != (cluster != null)) {
             throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
         }
-        ActorSystem<Void> system = system(model, settings, cluster);
+        var seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
+        ActorSystem<Void> system = system(model, settings, cluster, seat);
         try {
             install.accept(system);
             var membership = new Membership(system, cluster);
-            membership.join();
+            membership.join(seat);
             var context = shards(system, model, store, byName(connectors), settings, meters, pause);
-            var node = new PekkoNode(system, context, membership);
+            var node = new PekkoNode(system, context, membership, seat);
             node.watch();
             node.wake();
             return node;
         } catch (RuntimeException e) {
             system.terminate();
+            if (seat != null) {
+                seat.close();
+            }
             throw e;
         }
     }
 
-    private static ActorSystem<Void> system(LiveModel model, NodeSettings settings, @Nullable ClusterSettings cluster) {
+    private static ActorSystem<Void> system(
+            LiveModel model, NodeSettings settings, @Nullable ClusterSettings cluster, @Nullable RosterSeat seat) {
         var setup = ActorSystemSetup.create(BootstrapSetup.create(SystemConfig.of(settings, cluster)), model);
         try {
-            return ActorSystem.create(Behaviors.empty(), "kontor", setup);
+            return ActorSystem.create(Behaviors.empty(), "kontor", seat == null ? setup : setup.and(seat));
         } catch (RemoteTransportException e) {
             var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
             throw new KontorException(
@@ -220,7 +227,7 @@ public final class PekkoNode implements AutoCloseable {
         PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (context.settings().clustered()) {
             context.feed().poll(context);
-            DeadProcesses.watch(system);
+            DeadProcesses.watch(system, seat);
         }
     }
 
@@ -296,7 +303,7 @@ public final class PekkoNode implements AutoCloseable {
         // transport may
         // never stop. The last phase times out, and by then all shards have been handed over.
         var stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.actorSystemTerminateReason());
-        try {
+        try (seat) {
             stopped.toCompletableFuture().get(STOP.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IllegalStateException("the actor system did not stop within " + STOP.toSeconds() + " s", e);

@@ -25,6 +25,11 @@ final class SystemConfig {
         own.put("pekko.cluster.roles", List.of(MessageMatcher.ROLE));
         own.put(SameCluster.SHARDS, settings.shards());
         own.put(SameCluster.STORE, cluster.store());
+        if (cluster.roster() != null) {
+            own.put("pekko.cluster.split-brain-resolver.active-strategy", "lease-majority");
+            // No node forms a cluster after this time; it only asks again.
+            own.put("pekko.cluster.seed-node-timeout", "2 s");
+        }
         if (cluster.tls() != null) {
             own.putAll(secured(cluster.tls()));
         }

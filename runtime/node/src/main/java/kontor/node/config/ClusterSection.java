@@ -10,6 +10,7 @@ import kontor.pekko.ClusterSettings;
 import kontor.pekko.ClusterSettings.Tls;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.ConfiguredStore;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code cluster}: how nodes find and reach each other. */
@@ -28,20 +29,21 @@ final class ClusterSection {
     /**
      * Returns the cluster settings. Refused with KON-1204 if the node cannot find the others, or if traffic between
      * nodes would be exposed.
-     *
-     * @param store identifies the store
      */
-    static ClusterSettings read(ConfigSource source, String store, Environment environment) {
+    static ClusterSettings read(ConfigSource source, ConfiguredStore store, Environment environment) {
         return new ClusterSection(source).read(store, environment);
     }
 
-    private ClusterSettings read(String store, Environment environment) {
+    private ClusterSettings read(ConfiguredStore store, Environment environment) {
+        var roster = store.roster().orElse(null);
         var service = source.textOrNull("cluster.service");
         int port = source.number("cluster.port");
         var host = host(service);
         var bind = source.textOrNull("cluster.bind");
         var listening = bind != null ? bind : service != null ? ANY : host;
-        var seeds = service == null ? given(host, port, environment) : derived(service, host, port);
+        var seeds = roster == null ? seeds(service, host, port, environment) : List.<String>of();
+        // The others read the port in the roster, so that any number of nodes start on one machine.
+        boolean anyPort = roster != null && listening.equals(LOCAL) && !source.isGiven("cluster.port");
         var tls = tls();
         if (tls == null) {
             refuseOpen(listening);
@@ -49,13 +51,18 @@ final class ClusterSection {
         var version = source.textOrNull("cluster.app-version");
         return new ClusterSettings(
                 host,
-                port,
+                anyPort ? 0 : port,
                 listening,
                 seeds,
                 tls,
                 version == null ? "0.0.0" : version,
-                store,
-                source.duration("cluster.join-within"));
+                store.identity(),
+                source.duration("cluster.join-within"),
+                roster);
+    }
+
+    private List<String> seeds(@Nullable String service, String host, int port, Environment environment) {
+        return service == null ? given(host, port, environment) : derived(service, host, port);
     }
 
     // The name under which other nodes reach this one. A StatefulSet's pod uses its own name under the service's.

@@ -82,6 +82,13 @@ public final class ConfigSource implements StoreOptions {
         return text.isBlank() ? null : text;
     }
 
+    /** Returns whether a variable or the configuration file sets a key. */
+    boolean isGiven(String key) {
+        var origin = holder(key).getValue(key).origin();
+        return override(key) != null
+                || !origin.equals(declaration.defaults().getValue(key).origin());
+    }
+
     /** Returns a list of strings, which a variable separates by commas. */
     public List<String> list(String key) {
         var value = override(key);

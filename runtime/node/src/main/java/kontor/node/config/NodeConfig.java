@@ -225,7 +225,7 @@ public record NodeConfig(
                 TracingSection.read(source),
                 source.choice("log", LogForm.class),
                 store,
-                store.shared() ? () -> ClusterSection.read(source, store.identity(), environment) : null,
+                store.shared() ? () -> ClusterSection.read(source, store, environment) : null,
                 new ConfigReport(file == null ? null : file.description(), inFile, source.used(), remarks),
                 personal,
                 source);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.Roster;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -29,6 +30,14 @@ public interface ConfiguredStore {
 
     /** Returns a warning if customer data would cross a network unencrypted. */
     default Optional<String> unencrypted() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the list in which the nodes of a shared store find each other and decide a split. It connects at its first call, after the
+     * store was opened. Without one, nodes need seeds, and a majority decides.
+     */
+    default Optional<Roster> roster() {
         return Optional.empty();
     }
 
@@ -61,7 +70,8 @@ public interface ConfiguredStore {
     /** Copies the store into a new file while nodes may be running, and returns its size in bytes. */
     default long backup(StoreSite site, Path file) {
         throw new KontorException(
-                Code.BACKUP_FAILED, place() + " is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH");
+                Code.BACKUP_FAILED,
+                place() + " is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH");
     }
 
     /** Returns the reader of the backup that {@link #open} writes to {@link StoreSite#backup}, if this kind of store writes one. */

@@ -1,0 +1,54 @@
+package kontor.pekko;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import org.apache.pekko.actor.Address;
+
+/** Tries to connect to the port of another node. */
+final class Ports {
+    private static final int PROBE_MILLIS = 500;
+    private static final int DESCRIBE_MILLIS = 1_000;
+
+    private Ports() {}
+
+    enum State {
+        OPEN,
+        CLOSED,
+        SILENT
+    }
+
+    static State probe(Address address) {
+        try {
+            connect(address, PROBE_MILLIS);
+            return State.OPEN;
+        } catch (ConnectException e) {
+            return State.CLOSED;
+        } catch (IOException e) {
+            return State.SILENT;
+        }
+    }
+
+    /** Describes a node that this one could not join. */
+    static String describe(Address address) {
+        try {
+            connect(address, DESCRIBE_MILLIS);
+            return "can be connected to, but did not let this node in";
+        } catch (UnknownHostException e) {
+            return "has a name that cannot be resolved";
+        } catch (IOException e) {
+            return "cannot be connected to (" + e.getMessage() + ")";
+        }
+    }
+
+    private static void connect(Address address, int millis) throws IOException {
+        try (var socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(
+                            address.getHost().orElseThrow(), address.getPort().orElseThrow()),
+                    millis);
+        }
+    }
+}
