@@ -1,8 +1,10 @@
 package kontor.store.postgres;
 
 import java.util.Collection;
+import java.util.Optional;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.Roster;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -20,6 +22,11 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
     @Override
     public String identity() {
         return PostgresProvider.NAME + "/" + settings.schema();
+    }
+
+    @Override
+    public Optional<Roster> roster() {
+        return Optional.of(new PostgresRoster(settings));
     }
 
     @Override

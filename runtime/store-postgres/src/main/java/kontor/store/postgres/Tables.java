@@ -9,8 +9,9 @@ final class Tables {
     static final int FORMAT = 1;
 
     /** The statements that make an empty store. Text that is compared or sorted has the collation "C". */
-    static final List<String> ALL =
-            List.of("CREATE TABLE {schema}.store(format int NOT NULL, shards int NOT NULL, id uuid NOT NULL)");
+    static final List<String> ALL = List.of(
+            "CREATE TABLE {schema}.store(format int NOT NULL, shards int NOT NULL, id uuid NOT NULL)",
+            PostgresRoster.TABLE);
 
     private Tables() {}
 
