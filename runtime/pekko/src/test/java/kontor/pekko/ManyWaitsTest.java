@@ -149,7 +149,7 @@ final class ManyWaitsTest {
                 ConfigFactory.parseString("pekko.cluster.roles = []").withFallback(SystemConfig.of(settings, cluster));
         var setup = ActorSystemSetup.create(BootstrapSetup.create(config), new LiveModel(LocalCluster.MODEL));
         ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "kontor", setup);
-        new Membership(system, cluster).join();
+        new Membership(system, cluster).join(null);
         return system;
     }
 }
