@@ -138,9 +138,10 @@ final class BackupCommand extends BaseCommand {
                         json
                                 ? Json.text(Json.object().put("file", made).put("bytes", bytes))
                                 : made + ": " + Math.ceilDiv(bytes, KIB) + " KiB");
-        var keys = config.personalKeys().keys();
-        if (keys != null && Files.isDirectory(keys)) {
-            err().println("personal data in it can be read only with the keys in " + keys.toAbsolutePath()
+        var settings = config.personalKeys();
+        var keys = settings.storage().orElse(null);
+        if (keys != null && (settings.keys() == null || Files.isDirectory(settings.keys()))) {
+            err().println("personal data in it can be read only with the keys in " + keys.address()
                     + ", which are not in the backup; see docs/personal-data.md");
         }
         return ExitCode.OK;

@@ -53,9 +53,12 @@ final class MoveCommand extends BaseCommand {
     @Option(names = "--unmark", description = "Move nothing, and let nodes start on the source again.")
     private boolean unmark;
 
+    @Option(names = "--keys", description = "Move only the persons' keys, to the folder or database that --to names.")
+    private boolean keys;
+
     @Override
     int execute() {
-        if ((data == null && conf == null) || unmark == (to != null)) {
+        if ((data == null && conf == null) || unmark == (to != null) || (keys && unmark)) {
             throw usage("name the source with --data or --conf, and give either --to or --unmark");
         }
         if (to == null) {
@@ -68,7 +71,11 @@ final class MoveCommand extends BaseCommand {
         }
         var target = OwnFile.load(to, System.getenv());
         try {
-            Move.run(source().withBusinesses(businesses), target, new Shown());
+            if (keys) {
+                Move.keys(source(), target, new Shown());
+            } else {
+                Move.run(source().withBusinesses(businesses), target, new Shown());
+            }
         } catch (IOException e) {
             throw new KontorException(
                     Code.FOLDER_UNUSABLE, "a file cannot be copied: " + e + "; the same command continues the move", e);
@@ -87,6 +94,7 @@ final class MoveCommand extends BaseCommand {
         variables.remove("KONTOR_STORE");
         if (Files.isDirectory(folder.resolve("personal-keys"))) {
             variables.remove("KONTOR_PERSONAL_KEYS");
+            variables.remove("KONTOR_PERSONAL_POSTGRES_URL");
         }
         return NodeConfig.load(null, variables).withData(folder);
     }

@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
@@ -133,15 +132,18 @@ final class Restoration {
     }
 
     PersonalSettings scratchKeys() {
-        return new PersonalSettings(work.resolve("personal-keys"), config.personal().masterKeys());
+        return new PersonalSettings(
+                work.resolve("personal-keys"), config.personal().masterKeys());
     }
 
     // A key folder inside the data folder moves up with the store.
     PersonalSettings keysOfNode() {
         var settings = config.personalKeys();
         var data = config.data().toAbsolutePath().normalize();
-        var keys = Objects.requireNonNull(settings.keys()).toAbsolutePath().normalize();
-        return keys.startsWith(data)
+        var keys = settings.keys() == null
+                ? null
+                : settings.keys().toAbsolutePath().normalize();
+        return keys != null && keys.startsWith(data)
                 ? new PersonalSettings(folder().resolve(data.relativize(keys)), settings.masterKeys())
                 : settings;
     }

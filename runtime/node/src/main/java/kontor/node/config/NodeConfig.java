@@ -292,11 +292,12 @@ public record NodeConfig(
     }
 
     /**
-     * Returns the settings of the keys for personal data. A single node stores them in its data folder by default; the
-     * nodes of a cluster share no folder.
+     * Returns the settings of the keys for personal data. By default they are in the store's database if that can have
+     * them, or else in the data folder of a single node; the nodes of a cluster share no folder.
      */
     public PersonalSettings personalKeys() {
-        return store.shared() ? personal : personal.orIn(data.resolve("personal-keys"));
+        var settings = store.keyStorage().map(personal::orInDatabase).orElse(personal);
+        return store.shared() ? settings : settings.orIn(data.resolve("personal-keys"));
     }
 
     /** Returns a copy with another data folder. */

@@ -4,8 +4,9 @@ import java.util.List;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.personal.PersonalSettings;
+import kontor.store.spi.StoreProvider;
 
-/** Reads {@code personal}: the folder of the keys for personal data, and the master keys that encrypt them. */
+/** Reads {@code personal}: the folder or database of the keys for personal data, and the master keys that encrypt them. */
 final class PersonalSection {
     private static final int MIN_KEY_LENGTH = 32;
 
@@ -23,6 +24,16 @@ final class PersonalSection {
                             + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
                             + " characters; make one with: openssl rand -hex 32");
         }
-        return new PersonalSettings(folder, masterKeys);
+        var database = StoreProvider.all().stream()
+                .flatMap(provider -> provider.keyStorage(source).stream())
+                .findFirst()
+                .orElse(null);
+        if (folder != null && database != null) {
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION,
+                    "the persons' keys have two places, " + folder + " and " + database.address()
+                            + "; name one. ./kontor move --keys takes them from one to the other");
+        }
+        return new PersonalSettings(folder, masterKeys, database);
     }
 }

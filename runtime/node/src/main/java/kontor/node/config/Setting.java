@@ -18,9 +18,9 @@ public record Setting(String key, String value, String origin) {
         value = shown(key, value);
     }
 
-    /** Returns a value without the password that the URL of a data source may have. */
+    /** Returns a value without the password that the URL of a database may have. */
     static String shown(String key, String value) {
-        var isUrl = key.startsWith("sql.") && key.endsWith(".url");
+        var isUrl = (key.startsWith("sql.") && key.endsWith(".url")) || key.endsWith("postgres.url");
         return isUrl ? new JdbcUrl(value).toString() : value;
     }
 

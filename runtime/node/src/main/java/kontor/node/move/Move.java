@@ -78,6 +78,24 @@ public final class Move {
         }
     }
 
+    /** Copies only the persons' keys of a store without running nodes, to the folder or database that {@code to} names. */
+    public static void keys(NodeConfig from, NodeConfig to, Listener listener) throws IOException {
+        try (var store = open(from, from.node().shards())) {
+            var keys = new KeyMove(store.plain(), from.personalKeys(), to.personalKeys());
+            var sign = NodePresence.sign(store.plain());
+            requireStopped(from, store, sign);
+            keys.check();
+            var areCopied = copyKeys(keys, listener);
+            if (!sign.equals(NodePresence.sign(store.plain()))) {
+                throw running(from);
+            }
+            listener.say(
+                    areCopied
+                            ? "start every node with the new place of the keys"
+                            : "nothing to move: the store has no personal data, or both sides name the same place for its keys");
+        }
+    }
+
     /** Lets nodes start on the source of a move again, and returns where it went; null if it has no mark. */
     public static @Nullable String unmark(NodeConfig config) {
         try (var store = open(config, config.node().shards())) {
@@ -266,10 +284,7 @@ public final class Move {
     }
 
     private void copyFiles(KeyMove keys, SqlFiles sql) throws IOException {
-        if (keys.copy(files -> listener.progress("copying the persons' keys: " + files + " files"))) {
-            listener.say("the persons' keys are copied to " + to.personalKeys().keys() + ". Forgetting does not reach"
-                    + " those in " + from.personalKeys().keys() + ": delete them once you no longer need the source");
-        }
+        copyKeys(keys, listener);
         for (var name : sql.copy()) {
             listener.say("the embedded database '" + name + "' of api.sql is in "
                     + to.data().resolve("sql")
@@ -278,6 +293,15 @@ public final class Move {
                                     + " kontor.sql." + name
                             : ""));
         }
+    }
+
+    private static boolean copyKeys(KeyMove keys, Listener listener) throws IOException {
+        var areCopied = keys.copy(count -> listener.progress("copying the persons' keys: " + count));
+        if (areCopied) {
+            listener.say("the persons' keys are copied to " + keys.target() + ". Forgetting does not reach those in "
+                    + keys.source() + ": delete them once you no longer need the source");
+        }
+        return areCopied;
     }
 
     // A move is no restore, but it must not hide one that the source's next start would have noticed.

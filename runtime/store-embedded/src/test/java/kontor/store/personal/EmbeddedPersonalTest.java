@@ -55,7 +55,7 @@ final class EmbeddedPersonalTest extends Guests {
         Files.move(folder.resolve("keys"), folder.resolve("away"));
 
         assertThatThrownBy(() -> node(open())).asString().contains("KON-3603", "has no keys");
-        KeyFolder.open(settings(), null, false);
+        PersonKeys.open(settings(), null, false);
         assertThatThrownBy(() -> node(open())).asString().contains("KON-3603", "the keys of another store");
     }
 
@@ -143,7 +143,7 @@ final class EmbeddedPersonalTest extends Guests {
         var random = new Random(seed);
         try (var store = node(open())) {
             var keys = new KeyCache(settings(), store.plain(), false, true, null);
-            var seals = new Seals(keys, keys.folder().id());
+            var seals = new Seals(keys, keys.stored().id());
             for (int i = 0; i < 100; i++) {
                 var names = IntStream.rangeClosed(0, random.nextInt(3))
                         .mapToObj(n -> Ids.hash("key" + n))

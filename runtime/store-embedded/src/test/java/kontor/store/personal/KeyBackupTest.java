@@ -26,6 +26,7 @@ import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
+import kontor.store.spi.KeyFile;
 import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,7 +152,7 @@ final class KeyBackupTest {
     @Test
     void aNodeOfAClusterCatchesUpByItself() throws IOException {
         adaAndBobAreBackedUp();
-        KeyFolder.open(keys("keys"), null, true).destroy(ADA);
+        PersonKeys.open(keys("keys"), null, true).destroy(ADA);
         var calls = new AtomicInteger();
         var deleting = new CompletableFuture<Boolean>();
         try (var mirror = new KeyMirror(keys("keys"), watched(place(), call -> {
@@ -176,7 +177,7 @@ final class KeyBackupTest {
             var place = place().under("n" + requests);
             var left = new AtomicInteger(Integer.MAX_VALUE);
             var dying = new KeyMirror(keys, watched(place, _ -> failIf(left.getAndDecrement() <= 0)));
-            var files = KeyFolder.open(keys, null, true, dying::expect);
+            var files = PersonKeys.open(keys, null, true, dying::expect);
             List.of(ADA, BOB, MESSAGE).forEach(files::findOrCreate);
             files.link(ADA, MESSAGE);
             dying.flush();
@@ -201,21 +202,38 @@ final class KeyBackupTest {
     }
 
     @Test
+    void aNodeWhoseStoreAndKeysAreBothFromBeforeAnErasureRepeatsIt() throws IOException {
+        adaAndBobAreBackedUp();
+        assertThat(restored("earlier keys")).contains("Ada");
+        try (var store = node("data", keys("keys"), new KeyMirror(keys("keys"), place()))) {
+            await(store.forget("Guest", "a"));
+        }
+
+        var mirror = new KeyMirror(keys("earlier keys"), place());
+        try (var store = node("earlier", keys("earlier keys"), mirror)) {
+            assertThat(shown(store, "a")).contains("Ada");
+            mirror.flush();
+
+            assertThat(shown(store, "a") + shown(store, "b")).contains("Bob").doesNotContain("Ada");
+        }
+    }
+
+    @Test
     void aTombstoneAloneKeepsThePersonAndTheirMessagesFromARestore() throws IOException {
         adaAndBobAreBackedUp();
-        var files = KeyFolder.open(keys("keys"), null, true);
+        var files = PersonKeys.open(keys("keys"), null, true);
         files.findOrCreate(MESSAGE);
         files.link(ADA, MESSAGE);
         new KeyMirror(keys("keys"), place()).flush();
         Files.createFile(inBackup(KeyFile.tombstone(ADA)));
 
         assertThat(restored("restored")).contains("Bob").doesNotContain("Ada");
-        assertThat(KeyFolder.open(keys("restored"), null, false).find(MESSAGE)).isNull();
+        assertThat(PersonKeys.open(keys("restored"), null, false).find(MESSAGE)).isNull();
     }
 
     @Test
     void aKeyThatIsDestroyedOnItsWayDoesNotStayInTheBackup() {
-        var files = KeyFolder.open(keys("keys"), null, true);
+        var files = PersonKeys.open(keys("keys"), null, true);
         files.findOrCreate(ADA);
         var otherNode = new KeyMirror(keys("keys"), place());
 
@@ -234,7 +252,7 @@ final class KeyBackupTest {
     @Test
     void aKeyThatIsAnnouncedIsCopiedOnceItExists() {
         var mirror = new KeyMirror(keys("keys"), place());
-        KeyFolder.open(keys("keys"), null, true, file -> {
+        PersonKeys.open(keys("keys"), null, true, file -> {
                     mirror.expect(file);
                     mirror.flush();
                 })
@@ -297,7 +315,7 @@ final class KeyBackupTest {
     @Test
     void aRestoreKeepsTheTombstonesOfAFolderThatHasSurvived() throws IOException {
         adaAndBobAreBackedUp();
-        KeyFolder.open(keys("keys"), null, true).destroy(ADA);
+        PersonKeys.open(keys("keys"), null, true).destroy(ADA);
 
         assertThat(restored("keys")).contains("Bob").doesNotContain("Ada");
     }

@@ -27,8 +27,8 @@ public final class KeysWorkload implements Workload {
         return new PersonalSettings(folder.resolve("secrets/keys"), List.of());
     }
 
-    private static KeyFolder keys(Path folder) {
-        return KeyFolder.open(settings(folder), null, false);
+    private static PersonKeys keys(Path folder) {
+        return PersonKeys.open(settings(folder), null, false);
     }
 
     @Override

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -18,15 +17,13 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.place.Place;
+import kontor.store.spi.KeyFile;
 
 /**
  * The part {@code keys/} of a backup, which has the layout of a key folder. Its {@code folder.json} also has a version and a checksum; the
  * encryption of a key is its checksum. All calls block.
  */
 final class BackedUpKeys {
-    /** The first characters of all paths. One such slice is in memory at a time. */
-    static final List<String> SLICES = List.of("0123456789abcdef".split("", 0));
-
     private static final int VERSION = 1;
     private static final int AT_ONCE = 16;
 

@@ -37,7 +37,7 @@ final class Forgetting {
         var name = Persons.of(noun, id);
         var keys = seals.keys();
         // A person may appear only in messages, and an entity that names no person has a key of its own.
-        var hasKey = keys.folder().has(name) || keys.isForgotten(name);
+        var hasKey = keys.stored().has(name) || keys.isForgotten(name);
         if (!hasKey && !model.personal().isPerson(noun)) {
             return Erasure.noPerson(model.personal(), noun);
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
@@ -92,6 +93,17 @@ abstract class ForwardingStore implements JournalStore {
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return inner.entities(after, limit);
+    }
+
+    @Override
+    public CompletionStage<Long> movedPosition(long position, int then, int now) {
+        return inner.movedPosition(position, then, now);
+    }
+
+    /** Refused, since items would bypass the encryption. */
+    @Override
+    public Archive archive() {
+        return JournalStore.super.archive();
     }
 
     @Override

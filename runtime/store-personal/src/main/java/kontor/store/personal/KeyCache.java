@@ -19,6 +19,7 @@ import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.KeyFile;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ final class KeyCache implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(2);
     private static final Duration RENEWAL = Duration.ofMillis(500);
     private static final int MAX_CACHED = 20_000;
+    private static final int CHECKED_AT_ONCE = 1_000;
 
     private final PersonalSettings settings;
     private final boolean clustered;
@@ -40,7 +42,7 @@ final class KeyCache implements AutoCloseable {
     private final PersonalRegistry registry;
     private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
-    /** Keys that the registry lists as destroyed, and whose files this node has not checked yet. */
+    /** Keys that the registry lists as destroyed, and which this node has not checked yet. */
     private final Queue<String> unfinished = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong erasures = new AtomicLong();
@@ -52,7 +54,7 @@ final class KeyCache implements AutoCloseable {
             return size() > MAX_CACHED;
         }
     });
-    private volatile @Nullable KeyFolder folder;
+    private volatile @Nullable PersonKeys stored;
     private volatile long renewedAt;
     private @Nullable ScheduledExecutorService renewal;
 
@@ -78,21 +80,31 @@ final class KeyCache implements AutoCloseable {
         erasures.incrementAndGet();
     }
 
+    PersonalSettings settings() {
+        return settings;
+    }
+
     PersonalRegistry registry() {
         return registry;
     }
 
     /**
-     * Opens the key folder, creating it for a store that has none. Finishes the erasures that a crash or a restored folder has left
+     * Opens the keys, creating them for a store that has none. Finishes the erasures that a crash or a restore of the keys has left
      * incomplete.
      */
     synchronized void start() {
         renew();
         if (registry.folder() == null) {
-            registry.recordFolder(KeyFolder.open(settings, null, false).id());
+            try (var fresh = PersonKeys.open(settings, null, false)) {
+                registry.recordFolder(fresh.id());
+            }
+            warnOfMissingMasterKey();
         }
-        folder();
+        stored();
         finishDestroying();
+        if (mirror != null) {
+            mirror.onForgottenInBackup(this::forgetAgain);
+        }
         if (clustered && renewal == null) {
             renewal = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("personal-keys").factory());
@@ -100,11 +112,25 @@ final class KeyCache implements AutoCloseable {
         }
     }
 
-    KeyFolder folder() {
-        var open = folder;
+    private void warnOfMissingMasterKey() {
+        if (settings.keys() == null && settings.masterKeys().isEmpty()) {
+            LOG.warn(
+                    "{} {}; set KONTOR_PERSONAL_MASTER_KEY",
+                    Code.DATABASE_KEYS_UNPROTECTED,
+                    PersonalSettings.UNPROTECTED);
+        }
+    }
+
+    PersonKeys stored() {
+        var open = stored;
+        return open == null ? open() : open;
+    }
+
+    private synchronized PersonKeys open() {
+        var open = stored;
         if (open == null) {
-            open = KeyFolder.open(settings, registry.folder(), ofNode, mirror == null ? _ -> {} : mirror::expect);
-            folder = open;
+            open = PersonKeys.open(settings, registry.folder(), ofNode, mirror == null ? _ -> {} : mirror::expect);
+            stored = open;
         }
         return open;
     }
@@ -112,7 +138,7 @@ final class KeyCache implements AutoCloseable {
     /** Returns why keys cannot be written, or null if they can. */
     @Nullable
     String trouble() {
-        var open = folder;
+        var open = stored;
         return open == null ? null : open.trouble();
     }
 
@@ -142,13 +168,13 @@ final class KeyCache implements AutoCloseable {
     /** Returns a key that has encrypted a value, or null if it is destroyed. Refused with KON-3604 if it is lost. */
     @Nullable
     Aead forReading(String name) {
-        return key(name, folder()::find);
+        return key(name, stored()::find);
     }
 
     /** Returns a key that is on disk, creating it if necessary, or null if it is destroyed. */
     @Nullable
     Aead forWriting(String name) {
-        return key(name, folder()::findOrCreate);
+        return key(name, stored()::findOrCreate);
     }
 
     private @Nullable Aead key(String name, Function<String, @Nullable Aead> load) {
@@ -160,11 +186,11 @@ final class KeyCache implements AutoCloseable {
             return key;
         }
         key = load.apply(name);
-        if (key == null && !folder().isDestroyed(name)) {
+        if (key == null && !stored().isDestroyed(name)) {
             throw new KontorException(
                     Code.PERSON_KEY_MISSING,
-                    "the key " + folder().file(name)
-                            + " is missing, and its person was not forgotten; restore the file from a copy of the key folder");
+                    "the key " + KeyFile.key(name).path() + " is missing in " + stored().address()
+                            + ", and its person was not forgotten; restore it from a copy of the keys");
         }
         if (key != null) {
             cache.put(name, key);
@@ -178,7 +204,7 @@ final class KeyCache implements AutoCloseable {
     }
 
     boolean isForgotten(String name) {
-        return forgotten.contains(name) || (!cache.containsKey(name) && folder().isDestroyed(name));
+        return forgotten.contains(name) || (!cache.containsKey(name) && stored().isDestroyed(name));
     }
 
     /** Destroys a person's key and the keys of their messages. When this returns, no node uses them. */
@@ -195,32 +221,39 @@ final class KeyCache implements AutoCloseable {
         }
     }
 
+    // The store and its keys were both restored by other means, to a moment before this erasure.
+    private void forgetAgain(String name) {
+        recordForgotten(name);
+        destroy(name);
+    }
+
     private void recordForgotten(String name) {
         registry.recordForgotten(name, () -> !forgotten.contains(name));
     }
 
     private void destroy(String name) {
-        folder().destroy(name);
-        for (var message : folder().linked(name)) {
+        stored().destroy(name);
+        for (var message : stored().linked(name)) {
             if (!forgotten.contains(message)) {
                 recordForgotten(message);
             }
-            folder().destroy(message);
+            stored().destroy(message);
         }
     }
 
     private void finishDestroying() {
-        for (var name = unfinished.peek(); name != null; name = unfinished.peek()) {
-            destroy(name);
-            unfinished.remove(name);
+        while (!unfinished.isEmpty()) {
+            var names = unfinished.stream().limit(CHECKED_AT_ONCE).toList();
+            stored().undestroyed(names).forEach(this::destroy);
+            names.forEach(unfinished::remove);
         }
     }
 
     /** Links the key of a message to a person, so that it is destroyed with theirs. */
     void link(String person, String message) {
-        folder().link(person, message);
+        stored().link(person, message);
         // Forgetting writes the tombstone and then reads the links, so at least one side sees the other.
-        if (folder().isDestroyed(person)) {
+        if (stored().isDestroyed(person)) {
             destroy(person);
         }
     }
@@ -241,6 +274,10 @@ final class KeyCache implements AutoCloseable {
         }
         if (mirror != null) {
             mirror.close();
+        }
+        var open = stored;
+        if (open != null) {
+            open.close();
         }
         cache.clear();
     }

@@ -1,35 +1,34 @@
 package kontor.store.personal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
-import kontor.store.personal.KeyFile.Kind;
 import kontor.store.place.Place;
+import kontor.store.spi.KeyFile;
+import kontor.store.spi.KeyFile.Kind;
+import kontor.store.spi.KeyStorage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the key folder in a backup, one for all moments and timelines, so that forgetting reaches them all. The folder itself is
+ * Keeps a copy of the persons' keys in a backup, one for all moments and timelines, so that forgetting reaches them all. The keys are
  * the record of the work: after a start the mirror compares both sides, and from then on it copies the files that the node announces.
  */
 public final class KeyMirror implements AutoCloseable {
@@ -45,9 +44,15 @@ public final class KeyMirror implements AutoCloseable {
     private final PersonalSettings settings;
     private final BackedUpKeys backup;
     private final Set<KeyFile> pending = ConcurrentHashMap.newKeySet();
+
+    /** Keys that are destroyed in the backup, but not here. */
+    private final Queue<String> returned = new ConcurrentLinkedQueue<>();
+
     private final ReentrantLock flushing = new ReentrantLock();
     private volatile byte @Nullable [] copiedRoot;
-    private volatile boolean hasSeenFolder;
+    private volatile boolean hasSeenKeys;
+    private volatile @Nullable Consumer<String> forgetting;
+    private @Nullable KeyStorage storage;
     private boolean isCompared;
     private boolean isFailing;
     private @Nullable ScheduledExecutorService timer;
@@ -63,8 +68,13 @@ public final class KeyMirror implements AutoCloseable {
         pending.add(file);
     }
 
+    /** Names the way to destroy a key of which the backup has a tombstone. It is called within a flush. */
+    void onForgottenInBackup(Consumer<String> forget) {
+        forgetting = forget;
+    }
+
     /**
-     * Returns when the backup has every key, link and tombstone that existed at the call. Does nothing without a key folder. Refused with
+     * Returns when the backup has every key, link and tombstone that existed at the call. Does nothing without keys. Refused with
      * KON-370x or KON-3603; the next call continues.
      */
     public void flush() {
@@ -74,14 +84,16 @@ public final class KeyMirror implements AutoCloseable {
                 copyTombstones();
                 BackedUpKeys.forEach(pending, this::copyPending);
                 if (!isCompared) {
-                    BackedUpKeys.SLICES.forEach(this::compare);
+                    KeyFile.SLICES.forEach(this::compare);
                     isCompared = true;
                 }
+                forgetReturned();
             }
         } catch (KontorException e) {
             if (pending.size() > MAX_PENDING) {
                 isCompared = false;
-                pending.removeIf(file -> file.kind() != Kind.TOMBSTONE && Files.exists(folder().resolve(file.path())));
+                pending.removeIf(
+                        file -> file.kind() != Kind.TOMBSTONE && storage().has(file));
             }
             throw e;
         } finally {
@@ -89,11 +101,11 @@ public final class KeyMirror implements AutoCloseable {
         }
     }
 
-    /** Like {@link #flush}, for a command: refused with KON-3603 or KON-3608 unless the folder is that of this store. */
+    /** Like {@link #flush}, for a command: refused with KON-3603 or KON-3608 unless the keys are those of this store. */
     public void flushFor(JournalStore store) {
         try (var keys = new KeyCache(settings, store.plain(), false, false, null)) {
             if (keys.registry().folder() != null) {
-                keys.folder();
+                keys.stored();
                 flush();
             }
         }
@@ -143,22 +155,25 @@ public final class KeyMirror implements AutoCloseable {
         }
     }
 
-    // Returns false if there has never been a key folder.
+    // Returns false if there have never been keys.
     private boolean copyRoot() {
-        var bytes = settings.keys() == null ? null : read(RootKeys.FILE).orElse(null);
-        if (bytes == null && !hasSeenFolder) {
+        var bytes = settings.storage().isEmpty() ? null : storage().root().orElse(null);
+        if (bytes == null && !hasSeenKeys) {
             return false;
         }
         if (bytes != null && Arrays.equals(bytes, copiedRoot)) {
             return true;
         }
         if (bytes == null || !(BackedUpKeys.parsed(bytes) instanceof ObjectNode root) || !root.has("id")) {
-            throw unusable(new IOException(RootKeys.FILE + " is missing or damaged"));
+            throw new KontorException(
+                    Code.KEY_FOLDER_UNUSABLE,
+                    "the keys in " + settings.requireStorage().address() + " cannot be read for the backup: "
+                            + RootKeys.FILE + " is missing or damaged");
         }
-        if (!hasSeenFolder && settings.masterKeys().isEmpty()) {
+        if (!hasSeenKeys && settings.masterKeys().isEmpty()) {
             LOG.warn("{} {}; set KONTOR_PERSONAL_MASTER_KEY", Code.BACKUP_KEYS_UNPROTECTED, UNPROTECTED);
         }
-        hasSeenFolder = true;
+        hasSeenKeys = true;
         backup.putRoot(root);
         copiedRoot = bytes;
         return true;
@@ -177,7 +192,7 @@ public final class KeyMirror implements AutoCloseable {
 
     // Returns false if the file does not exist yet.
     private boolean copy(KeyFile file) {
-        var content = read(file.path());
+        var content = read(file);
         // The tombstone is checked after the read, so no half-wiped key is copied, and after the write, which
         // forgetting may have overtaken.
         if (content.isPresent() && !isDestroyed(file)) {
@@ -191,13 +206,17 @@ public final class KeyMirror implements AutoCloseable {
     }
 
     private boolean isDestroyed(KeyFile file) {
-        return file.kind() != Kind.LINK
-                && read(KeyFile.tombstone(file.name()).path()).isPresent();
+        return file.kind() != Kind.LINK && storage().has(KeyFile.tombstone(file.name()));
     }
 
     private void compare(String slice) {
         var there = backup.list(slice);
-        var here = list(slice);
+        var here = new HashSet<>(storage().list(slice));
+        // A folder that was unmounted meanwhile has looked empty.
+        copyRoot();
+        there.stream()
+                .filter(file -> file.kind() == Kind.TOMBSTONE && !here.contains(file))
+                .forEach(file -> returned.add(file.name()));
         BackedUpKeys.forEach(
                 there.stream().filter(file -> isKeyOfForgotten(file, there)).toList(),
                 file -> backup.destroy(file.name()));
@@ -209,56 +228,35 @@ public final class KeyMirror implements AutoCloseable {
         return file.kind() == Kind.KEY && all.contains(KeyFile.tombstone(file.name()));
     }
 
-    private Set<KeyFile> list(String slice) {
-        var files = new HashSet<KeyFile>();
-        for (var second : BackedUpKeys.SLICES) {
-            collect(slice + second, files);
-        }
-        // A folder that was unmounted meanwhile has looked empty.
-        copyRoot();
-        return files;
-    }
-
-    private void collect(String path, Set<KeyFile> files) {
-        try (var entries = Files.list(folder().resolve(path))) {
-            entries.map(entry -> path + "/" + entry.getFileName()).forEach(inner -> {
-                if (KeyFile.isFolderOfLinks(inner)) {
-                    collect(inner, files);
-                }
-                KeyFile.at(inner).ifPresent(files::add);
-            });
-        } catch (NoSuchFileException e) {
-            // No name begins with these characters.
-        } catch (IOException | UncheckedIOException e) {
-            throw unusable(e);
+    private void forgetReturned() {
+        var forget = forgetting;
+        for (var name = returned.peek(); forget != null && name != null; name = returned.peek()) {
+            forget.accept(name);
+            returned.remove();
         }
     }
 
-    private Optional<byte[]> read(String path) {
-        try {
-            return Optional.of(Files.readAllBytes(folder().resolve(path)));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw unusable(e);
+    private Optional<byte[]> read(KeyFile file) {
+        if (file.kind() == Kind.KEY) {
+            return storage().find(file.name());
         }
+        return storage().has(file) ? Optional.of(new byte[0]) : Optional.empty();
     }
 
-    private Path folder() {
-        return Objects.requireNonNull(settings.keys(), "a key folder is configured");
-    }
-
-    private KontorException unusable(Exception cause) {
-        return new KontorException(
-                Code.KEY_FOLDER_UNUSABLE,
-                "the key folder " + folder() + " cannot be read for the backup: " + cause,
-                cause);
+    private synchronized KeyStorage storage() {
+        if (storage == null) {
+            storage = settings.requireStorage().open(_ -> {});
+        }
+        return storage;
     }
 
     @Override
     public synchronized void close() {
         if (timer != null) {
             timer.shutdownNow();
+        }
+        if (storage != null) {
+            storage.close();
         }
     }
 }

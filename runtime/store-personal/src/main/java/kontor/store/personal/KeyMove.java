@@ -2,29 +2,27 @@ package kontor.store.personal;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.PrivateFiles;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.KeyFile;
+import kontor.store.spi.KeyFile.Kind;
+import kontor.store.spi.KeyStorage;
 import org.jspecify.annotations.Nullable;
 
-/** Internal: takes the persons' keys along when a store is moved. All calls block. */
+/** Internal: takes the persons' keys from one folder or database to another. All calls block. */
 public final class KeyMove {
     private final PersonalSettings from;
     private final PersonalSettings to;
 
-    /** The id of the key folder; null if the store has never had personal data. */
+    /** The id of the keys; null if the store has never had personal data. */
     private final @Nullable String id;
-
-    private long copied;
 
     /** Reads from the source's journal whether it has keys. */
     public KeyMove(PlainJournal journal, PersonalSettings from, PersonalSettings to) {
-        this.from = from;
+        this.from = from.storage().isEmpty() ? to : from;
         this.to = to;
         var registry = new PersonalRegistry(journal, _ -> {});
         registry.catchUp();
@@ -36,64 +34,75 @@ public final class KeyMove {
         if (id == null) {
             return;
         }
-        if (to.keys() == null) {
+        if (to.storage().isEmpty()) {
             throw new KontorException(
                     Code.KEY_FOLDER_UNUSABLE,
-                    "the source has personal data, and the target has no folder for its keys; name one that all its"
-                            + " nodes share as kontor.personal.keys in the target's file");
+                    "the source has personal data, and the target has no place for its keys; in the target's file, name a"
+                            + " database as kontor.personal.postgres.url, or a folder that all its nodes share as"
+                            + " kontor.personal.keys");
         }
-        // With the target's master keys, because the files are copied as they are.
-        KeyFolder.open(new PersonalSettings(from.keys() == null ? to.keys() : from.keys(), to.masterKeys()), id, false);
-        if (Files.exists(to.keys().resolve(RootKeys.FILE))) {
-            KeyFolder.open(to, id, false);
+        // With the target's master keys, because the keys are copied as they are.
+        PersonKeys.open(new PersonalSettings(from.keys(), to.masterKeys(), from.database()), id, false)
+                .close();
+        try (var target = open(to)) {
+            if (target.root().isPresent()) {
+                PersonKeys.open(to, id, false).close();
+            }
         }
     }
 
-    /** Copies the folder durably, and reports progress in files. Returns false if there is none, or both stores use the same. */
+    /** Copies the keys durably, and reports how many so far. Returns false if there are none, or both sides use the same. */
     public boolean copy(LongConsumer progress) throws IOException {
-        var source = from.keys();
-        var target = to.keys();
-        if (id == null
-                || source == null
-                || target == null
-                || (Files.exists(target) && Files.isSameFile(source, target))) {
+        if (id == null || areInSamePlace()) {
             return false;
         }
-        copy(source.toRealPath(), target, progress);
-        // Last, because it makes the folder count as the store's.
-        DurableFiles.create(target.resolve(RootKeys.FILE), Files.readAllBytes(source.resolve(RootKeys.FILE)));
-        PrivateFiles.syncPath(target);
+        try (var source = open(from);
+                var target = open(to)) {
+            target.prepare();
+            long copied = 0;
+            for (var slice : KeyFile.SLICES) {
+                var files = source.list(slice);
+                // A key next to its tombstone is the rest of an interrupted erasure.
+                for (var kind : List.of(Kind.LINK, Kind.TOMBSTONE, Kind.KEY)) {
+                    BackedUpKeys.forEach(
+                            files.stream().filter(file -> file.kind() == kind).toList(),
+                            file -> copy(file, source, target));
+                }
+                copied += files.size();
+                progress.accept(copied);
+            }
+            // Last, because it makes the keys count as the store's.
+            target.addRoot(source.root().orElseThrow(() -> PersonKeys.notOfStore(source(), "has no keys any more")));
+        }
         return true;
     }
 
-    private void copy(Path folder, Path target, LongConsumer progress) throws IOException {
-        PrivateFiles.make(target);
-        Path last = null;
-        try (var entries = Files.newDirectoryStream(folder, KeyMove::isWanted)) {
-            for (var entry : entries) {
-                last = target.resolve(folder.relativize(entry).toString());
-                if (Files.isDirectory(entry)) {
-                    copy(entry, last, progress);
-                } else {
-                    copyFile(entry, last);
-                    progress.accept(++copied);
-                }
-            }
-        }
-        if (last != null) {
-            PrivateFiles.syncName(last);
+    private static void copy(KeyFile file, KeyStorage source, KeyStorage target) {
+        switch (file.kind()) {
+            case LINK -> target.link(file.name(), file.message());
+            case TOMBSTONE -> target.destroy(file.name());
+            case KEY -> source.find(file.name()).ifPresent(key -> target.add(file.name(), () -> key));
         }
     }
 
-    private static boolean isWanted(Path entry) {
-        return Stream.of(RootKeys.FILE, ".part", "lost+found").noneMatch(entry.toString()::endsWith);
+    private boolean areInSamePlace() throws IOException {
+        if (from.keys() != null && to.keys() != null && Files.exists(to.keys())) {
+            return Files.isSameFile(from.keys(), to.keys());
+        }
+        return source().equals(target());
     }
 
-    // An interrupted move may have left the file cut short, or not synced.
-    private static void copyFile(Path file, Path copy) throws IOException {
-        if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
-            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-        }
-        PrivateFiles.sync(copy);
+    private static KeyStorage open(PersonalSettings settings) {
+        return settings.requireStorage().open(_ -> {});
+    }
+
+    /** Says to a person where the keys come from. */
+    public String source() {
+        return from.requireStorage().address();
+    }
+
+    /** Says to a person where the keys go. */
+    public String target() {
+        return to.requireStorage().address();
     }
 }

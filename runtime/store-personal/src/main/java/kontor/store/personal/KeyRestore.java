@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,16 +11,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import kontor.kernel.model.Json;
-import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.FileLookup;
 import kontor.store.journal.JournalStore;
-import kontor.store.personal.KeyFile.Kind;
 import kontor.store.place.Place;
+import kontor.store.spi.KeyFile;
+import kontor.store.spi.KeyFile.Kind;
+import kontor.store.spi.KeyStorage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a key folder from a backup, with the newest keys and tombstones whichever moment the store is restored to, and checks that the store
+ * Fills a folder or a database with the keys of a backup, with the newest keys and tombstones whichever moment the store is restored to, and checks that the store
  * needs no other key. Blocks.
  */
 public final class KeyRestore {
@@ -29,7 +28,7 @@ public final class KeyRestore {
     private static final int SHOWN = 20;
 
     private final BackedUpKeys backup;
-    private final KeyFolder folder;
+    private final PersonKeys target;
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     private long keys;
     private long forgotten;
@@ -42,9 +41,9 @@ public final class KeyRestore {
      */
     public record Result(String summary, List<String> problems) {}
 
-    private KeyRestore(BackedUpKeys backup, KeyFolder folder) {
+    private KeyRestore(BackedUpKeys backup, PersonKeys target) {
         this.backup = backup;
-        this.folder = folder;
+        this.target = target;
     }
 
     /** Refuses (KON-3608) settings whose master keys do not open the keys in the top place of a backup. */
@@ -62,7 +61,7 @@ public final class KeyRestore {
     }
 
     /**
-     * Restores the keys for a store, which is not wrapped and is only read. A folder that has keys of the same store keeps them, and its
+     * Restores the keys for a store, which is not wrapped and is only read. A target that has keys of the same store keeps them, and its
      * tombstones. Refused with KON-3603, KON-3608 or KON-370x.
      */
     public static Result run(Place place, PersonalSettings settings, JournalStore store) {
@@ -72,45 +71,42 @@ public final class KeyRestore {
             var root = backup.root().orElse(null);
             // A store from before its first personal data gets the keys too, so that it can forget the persons of later
             // timelines.
-            if (needed == null && (root == null || settings.keys() == null)) {
+            if (needed == null && (root == null || settings.storage().isEmpty())) {
                 return new Result("", List.of());
             }
-            var restore = new KeyRestore(backup, open(backup, root, settings, needed));
-            BackedUpKeys.SLICES.forEach(restore::copy);
-            if (needed != null) {
-                restore.check(store, new Seals(cache, needed));
+            try (var target = open(backup, root, settings, needed)) {
+                var restore = new KeyRestore(backup, target);
+                KeyFile.SLICES.forEach(restore::copy);
+                if (needed != null) {
+                    restore.check(store, new Seals(cache, needed));
+                }
+                return restore.result();
             }
-            return restore.result();
         }
     }
 
-    private static KeyFolder open(
+    private static PersonKeys open(
             BackedUpKeys backup, @Nullable JsonNode root, PersonalSettings settings, @Nullable String needed) {
         var id = root == null ? needed : root.path("id").asText();
         if (needed != null && !needed.equals(id)) {
             throw BackedUpKeys.unusable(backup.address() + " has the keys of another store than the restored one");
         }
-        if (settings.keys() != null) {
-            createRoot(backup, root, settings, settings.keys().resolve(RootKeys.FILE));
+        try (var storage = settings.requireStorage().open(_ -> {})) {
+            if (storage.root().isEmpty()) {
+                createRoot(backup, root, settings, storage);
+            }
         }
-        return KeyFolder.open(settings, id, false);
+        return PersonKeys.open(settings, id, false);
     }
 
-    private static void createRoot(BackedUpKeys backup, @Nullable JsonNode root, PersonalSettings settings, Path file) {
-        try {
-            if (FileLookup.exists(file)) {
-                return;
-            }
-            if (root == null) {
-                throw BackedUpKeys.unusable(
-                        "the store has encrypted personal data, but " + backup.address(RootKeys.FILE)
-                                + " is missing; name a copy of the key folder in KONTOR_PERSONAL_KEYS or personal.keys");
-            }
-            requireMasterKey(backup, root, settings);
-            DurableFiles.create(file, Json.bytes(root));
-        } catch (IOException e) {
-            throw new KontorException(Code.KEY_FOLDER_UNUSABLE, file + " cannot be written: " + e, e);
+    private static void createRoot(
+            BackedUpKeys backup, @Nullable JsonNode root, PersonalSettings settings, KeyStorage storage) {
+        if (root == null) {
+            throw BackedUpKeys.unusable("the store has encrypted personal data, but " + backup.address(RootKeys.FILE)
+                    + " is missing; name a copy of the keys in KONTOR_PERSONAL_KEYS or KONTOR_PERSONAL_POSTGRES_URL");
         }
+        requireMasterKey(backup, root, settings);
+        storage.addRoot(Json.bytes(root));
     }
 
     // A tombstone needs the links of its person, and keeps their key from being written.
@@ -129,7 +125,7 @@ public final class KeyRestore {
 
     private void copy(KeyFile file) {
         switch (file.kind()) {
-            case LINK -> folder.link(file.name(), file.message());
+            case LINK -> target.link(file.name(), file.message());
             case TOMBSTONE -> destroy(file.name());
             case KEY -> copyKey(file);
         }
@@ -137,18 +133,18 @@ public final class KeyRestore {
 
     // The node may have died between the tombstone of a person and those of their messages.
     private void destroy(String name) {
-        folder.destroy(name);
-        folder.linked(name).forEach(folder::destroy);
+        target.destroy(name);
+        target.linked(name).forEach(target::destroy);
     }
 
     private void copyKey(KeyFile file) {
-        if (folder.has(file.name()) || folder.isDestroyed(file.name())) {
+        if (target.has(file.name()) || target.isDestroyed(file.name())) {
             return;
         }
         var stored = backup.read(file);
         if (stored.isEmpty()) {
             isForgottenMeanwhile(file.name());
-        } else if (!folder.adopt(file.name(), stored.get())) {
+        } else if (!target.adopt(file.name(), stored.get())) {
             problems.put(file.name(), backup.address(file.path()) + " is cut or altered");
         }
     }
@@ -183,7 +179,7 @@ public final class KeyRestore {
 
     private void check(Seals seals, JsonNode stored, String owner) {
         for (var name : seals.namesIn(stored)) {
-            if (!folder.has(name)
+            if (!target.has(name)
                     && !problems.containsKey(name)
                     && !seals.keys().isForgotten(name)
                     && !isForgottenMeanwhile(name)) {

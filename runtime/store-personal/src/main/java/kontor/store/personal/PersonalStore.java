@@ -71,7 +71,7 @@ public final class PersonalStore extends ForwardingStore {
         return wrap(store, settings, true, mirror);
     }
 
-    /** Wraps the store of a command. The wrapper records nothing, and opens the key folder only when it needs a key. */
+    /** Wraps the store of a command. The wrapper records nothing, and opens the keys only when it needs one. */
     public static PersonalStore ofCommand(JournalStore store, PersonalSettings settings) {
         return wrap(store, settings, false, null);
     }
@@ -86,9 +86,15 @@ public final class PersonalStore extends ForwardingStore {
         }
     }
 
-    /** Opens the key folder and returns its path, or null if the store has no personal data. Refused with KON-3603 or KON-3608. */
+    /** Opens the keys and says where they are, or returns null if the store has no personal data. Refused with KON-3603 or KON-3608. */
+    public @Nullable String keyAddress() {
+        return encryption.seals() == null ? null : encryption.keys().stored().address();
+    }
+
+    /** Like {@link #keyAddress}, and also null if the keys are in a database. */
     public @Nullable Path keyFolder() {
-        return encryption.seals() == null ? null : encryption.keys().folder().path();
+        var address = keyAddress();
+        return address == null || encryption.keys().settings().keys() == null ? null : Path.of(address);
     }
 
     /** Returns the underlying store. */
@@ -266,7 +272,7 @@ public final class PersonalStore extends ForwardingStore {
                         forms -> inner.waitingAt(
                                 type,
                                 SecretAddresses.stored(
-                                        addresses, forms, encryption.keys().folder())),
+                                        addresses, forms, encryption.keys().stored())),
                         Blocking.THREADS);
         return list(read, Unsealer::waiting);
     }
@@ -372,7 +378,7 @@ public final class PersonalStore extends ForwardingStore {
         if (rows == null || !rows.layout().covers(claim.field())) {
             return claim;
         }
-        var digest = encryption.keys().folder().digest(rows.noun().firstName() + "\u0000" + claim.value());
+        var digest = encryption.keys().stored().digest(rows.noun().firstName() + "\u0000" + claim.value());
         return new Claim(claim.noun(), claim.field(), digest, claim.id(), claim.version());
     }
 

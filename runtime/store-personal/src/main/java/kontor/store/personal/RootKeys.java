@@ -19,8 +19,6 @@ import com.google.crypto.tink.subtle.Random;
 import com.google.crypto.tink.util.SecretBytes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,9 +28,9 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code folder.json} of a key folder. A master key encrypts only this file, so changing the master key rewrites nothing else.
+ * The root of the persons' keys, which is {@code folder.json} in a folder. A master key encrypts only this record, so changing the master key rewrites nothing else.
  *
- * @param id distinguishes this folder from any other
+ * @param id distinguishes these keys from any others
  * @param wrapping encrypts the keys of persons
  * @param index computes the digests under which unique values are claimed
  */
@@ -43,29 +41,30 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
     private static final int KEY_BYTES = 32;
     private static final byte[] CONTEXT = "kontor key folder".getBytes(StandardCharsets.US_ASCII);
 
-    /** Creates the file, unless another node has just done so. */
-    static void create(Path folder, List<String> masterKeys) throws IOException, GeneralSecurityException {
+    /**
+     * The keys of a stored record.
+     *
+     * @param isOutdated whether the record is not encrypted with the first master key
+     */
+    record Read(RootKeys keys, boolean isOutdated) {}
+
+    static RootKeys generate() throws GeneralSecurityException {
         register();
-        var keys = new RootKeys(
+        return new RootKeys(
                 HexFormat.of().formatHex(Random.randBytes(ID_BYTES)),
                 KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM),
                 KeysetHandle.generateNew(PredefinedMacParameters.HMAC_SHA256_128BITTAG));
-        DurableFiles.create(folder.resolve(FILE), keys.bytes(masterKeys));
     }
 
-    /** Reads the file. With {@code updates}, also encrypts it with the first master key unless it already is. */
-    static RootKeys read(Path folder, List<String> masterKeys, boolean updates)
+    /** Reads the stored record of the keys at an address. Refused with KON-3608 if none of the master keys opens it. */
+    static Read read(byte[] bytes, List<String> masterKeys, String address)
             throws IOException, GeneralSecurityException {
         register();
-        var file = folder.resolve(FILE);
-        var stored = parse(file);
-        var encrypted = stored.path("encrypted").asBoolean();
-        var secret = encrypted ? matchingMasterKey(stored, masterKeys, file.toString()) : null;
-        var keys = of(stored, secret);
-        if (updates && !masterKeys.isEmpty() && !masterKeys.getFirst().equals(secret)) {
-            DurableFiles.replace(file, keys.bytes(masterKeys));
-        }
-        return keys;
+        var stored = parse(bytes);
+        var secret = stored.path("encrypted").asBoolean() ? matchingMasterKey(stored, masterKeys, address) : null;
+        return new Read(
+                of(stored, secret),
+                !masterKeys.isEmpty() && !masterKeys.getFirst().equals(secret));
     }
 
     /** Refuses (KON-3608) a copy of the file that is encrypted with none of these master keys. */
@@ -77,12 +76,12 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
         }
     }
 
-    private static JsonNode parse(Path file) throws IOException {
+    private static JsonNode parse(byte[] bytes) throws IOException {
         try {
-            return Json.parse(Files.readAllBytes(file));
+            return Json.parse(bytes);
         } catch (KontorException e) {
             // The parser's message would quote the keys.
-            throw new IOException(file + " is not JSON");
+            throw new IOException(FILE + " is not JSON");
         }
     }
 
@@ -124,7 +123,8 @@ record RootKeys(String id, KeysetHandle wrapping, KeysetHandle index) {
                 : TinkProtoKeysetFormat.parseEncryptedKeyset(stored.binaryValue(), master(secret), CONTEXT);
     }
 
-    private byte[] bytes(List<String> masterKeys) throws GeneralSecurityException {
+    /** Returns the stored record, encrypted with the first master key if there is one. */
+    byte[] bytes(List<String> masterKeys) throws GeneralSecurityException {
         var secret = masterKeys.isEmpty() ? null : masterKeys.getFirst();
         return Json.bytes(Json.object()
                 .put("id", id)

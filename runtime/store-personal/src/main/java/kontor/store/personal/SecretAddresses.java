@@ -8,7 +8,7 @@ import kontor.kernel.where.WaitAddress;
 
 /**
  * The addresses of waits in a store with personal data. A plain digest would let an attacker guess a short value, so it
- * is replaced by one that needs the key folder. A mark on the form tells these from the addresses of waits that began
+ * is replaced by one that needs the persons' keys. A mark on the form tells these from the addresses of waits that began
  * before the store had personal data.
  */
 final class SecretAddresses {
@@ -17,8 +17,8 @@ final class SecretAddresses {
 
     private SecretAddresses() {}
 
-    static WaitAddress of(WaitAddress plain, KeyFolder folder) {
-        var mac = folder.digest("wait\u0000" + plain.digest());
+    static WaitAddress of(WaitAddress plain, PersonKeys keys) {
+        var mac = keys.digest("wait\u0000" + plain.digest());
         return new WaitAddress(
                 MARK + plain.form(), HexFormat.fromHexDigitsToLong(mac, mac.length() - DIGITS, mac.length()));
     }
@@ -32,14 +32,14 @@ final class SecretAddresses {
     }
 
     /** Returns the addresses under which waits at these plain ones may be stored, given the stored forms. */
-    static Set<WaitAddress> stored(Set<WaitAddress> plain, List<String> forms, KeyFolder folder) {
+    static Set<WaitAddress> stored(Set<WaitAddress> plain, List<String> forms, PersonKeys keys) {
         var stored = new LinkedHashSet<WaitAddress>();
         for (var address : plain) {
             if (forms.contains(address.form())) {
                 stored.add(address);
             }
             if (forms.contains(MARK + address.form())) {
-                stored.add(of(address, folder));
+                stored.add(of(address, keys));
             }
         }
         return stored;

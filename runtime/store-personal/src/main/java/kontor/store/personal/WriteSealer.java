@@ -139,7 +139,7 @@ final class WriteSealer {
     }
 
     private WaitAddress secret(WaitAddress address) {
-        return SecretAddresses.of(address, seals.keys().folder());
+        return SecretAddresses.of(address, seals.keys().stored());
     }
 
     // --- messages

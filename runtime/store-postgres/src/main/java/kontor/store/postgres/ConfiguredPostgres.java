@@ -9,6 +9,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.KeyStorage;
 import kontor.store.spi.StoreSite;
 
 /** Opens and examines a schema. */
@@ -27,6 +28,11 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
     @Override
     public Optional<Roster> roster() {
         return Optional.of(new PostgresRoster(settings));
+    }
+
+    @Override
+    public Optional<KeyStorage.Configured> keyStorage() {
+        return Optional.of(new PostgresKeys.In(settings, false));
     }
 
     @Override

@@ -1,6 +1,8 @@
 package kontor.store.postgres;
 
+import java.util.Optional;
 import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.KeyStorage;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
 
@@ -11,6 +13,11 @@ public final class PostgresProvider implements StoreProvider {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public Optional<KeyStorage.Configured> keyStorage(StoreOptions source) {
+        return PostgresKeys.separate(source);
     }
 
     @Override

@@ -41,6 +41,11 @@ public interface ConfiguredStore {
         return Optional.empty();
     }
 
+    /** Returns the place in the store's own database for the persons' keys, if it has one. */
+    default Optional<KeyStorage.Configured> keyStorage() {
+        return Optional.empty();
+    }
+
     /** Returns false if {@link #open} would make a new store in the data folder. */
     default boolean exists(StoreSite site) {
         return true;

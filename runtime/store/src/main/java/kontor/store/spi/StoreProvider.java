@@ -2,6 +2,7 @@ package kontor.store.spi;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** A kind of store. Its module lists it in {@code META-INF/services}, and {@code kontor.store.kind} chooses it by name. */
@@ -11,6 +12,11 @@ public interface StoreProvider {
 
     /** Reads the store's settings, without connecting. Refused with KON-1001 or KON-30xx if one is invalid. */
     ConfiguredStore configure(StoreOptions source, boolean production);
+
+    /** Reads the settings of a separate database of this kind for the persons' keys, if one is named. Refused with KON-1001. */
+    default Optional<KeyStorage.Configured> keyStorage(StoreOptions source) {
+        return Optional.empty();
+    }
 
     /** Returns the providers on Kontor's class path, ordered by name. A business's jars cannot add one. */
     static List<StoreProvider> all() {

@@ -1,11 +1,9 @@
 package kontor.node.cli.doctor;
 
-import kontor.node.move.NodePresence;
 import static kontor.kernel.port.Futures.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +13,7 @@ import kontor.kernel.port.NodePause;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
+import kontor.node.move.NodePresence;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.node.restore.StoredPause;
@@ -23,6 +22,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
+import kontor.store.personal.PersonalSettings;
 import kontor.store.personal.PersonalStore;
 import kontor.store.spi.Diagnosis;
 
@@ -97,8 +97,8 @@ final class StoreChecks {
     // Open runs cannot be read without the keys to their personal data.
     private List<Diagnosis> keysAndRules(PersonalStore store) {
         try {
-            var folder = store.keyFolder();
-            return folder == null ? List.of(rules(store)) : List.of(keys(folder), rules(store));
+            var address = store.keyAddress();
+            return address == null ? List.of(rules(store)) : List.of(keys(address), rules(store));
         } catch (KontorException e) {
             if (!Code.Area.PERSONAL_DATA.has(e.code())) {
                 throw e;
@@ -107,15 +107,16 @@ final class StoreChecks {
         }
     }
 
-    private Diagnosis keys(Path folder) {
+    private Diagnosis keys(String address) {
+        var isInDatabase = config.personalKeys().keys() == null;
         var isUnprotected = config.personal().masterKeys().isEmpty()
-                && !config.source().text("backup.to").isBlank();
+                && (isInDatabase || !config.source().text("backup.to").isBlank());
         return isUnprotected
                 ? Diagnosis.note(
                         "personal keys",
-                        folder + ": " + KeyMirror.UNPROTECTED,
+                        address + ": " + (isInDatabase ? PersonalSettings.UNPROTECTED : KeyMirror.UNPROTECTED),
                         "set KONTOR_PERSONAL_MASTER_KEY (openssl rand -hex 32), and keep it outside the backup")
-                : Diagnosis.ok("personal keys", folder.toString());
+                : Diagnosis.ok("personal keys", address);
     }
 
     private Diagnosis rules(JournalStore store) {
