@@ -1,14 +1,17 @@
 package kontor.store.postgres;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Roster;
 import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.Diagnosis;
 import kontor.store.spi.KeyStorage;
 import kontor.store.spi.StoreSite;
 
@@ -41,12 +44,50 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
     }
 
     @Override
+    public Optional<String> unencrypted() {
+        return settings.url().requiresTls()
+                        || settings.url().hosts().stream().allMatch(ConfiguredPostgres::isThisMachine)
+                ? Optional.empty()
+                : Optional.of(
+                        "PostgreSQL may be accessed without TLS: anyone on that network can read and change everything;"
+                                + " add sslmode=verify-full to its URL, or set cluster.insecure-network = true if the network is private");
+    }
+
+    private static boolean isThisMachine(String hostAndPort) {
+        try {
+            return InetAddress.getByName(hostAndPort.substring(0, hostAndPort.lastIndexOf(':')))
+                    .isLoopbackAddress();
+        } catch (UnknownHostException _) {
+            return false;
+        }
+    }
+
+    @Override
     public JournalStore open(StoreSite site, Collection<NounModel> nouns, Meters meters) {
-        return asItIs(site);
+        return PostgresStore.open(settings, nouns, site.shards(), meters);
     }
 
     @Override
     public JournalStore asItIs(StoreSite site) {
-        throw new KontorException(Code.NOT_SUPPORTED, place() + " cannot be opened");
+        return PostgresStore.asItIs(settings, site.shards());
+    }
+
+    @Override
+    public JournalStore asTarget(StoreSite site) {
+        return open(site, List.of(), Meters.NONE);
+    }
+
+    @Override
+    public List<Diagnosis> examine(StoreSite site) {
+        try (var database = new Database(settings, "doctor", 1)) {
+            return database.read(session -> new ServerChecks(session, settings).examine(site.shards()));
+        }
+    }
+
+    @Override
+    public List<Diagnosis> explain(KontorException refusal) {
+        return List.of(
+                Diagnosis.failed(ServerChecks.CHECK, refusal.toString(), ""),
+                Diagnosis.skipped("store", "PostgreSQL comes first", ""));
     }
 }

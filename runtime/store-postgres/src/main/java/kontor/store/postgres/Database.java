@@ -4,11 +4,15 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 /** A pool of connections to the store's schema. Work blocks, and is refused with the codes of {@link Failures}. */
@@ -22,7 +26,7 @@ final class Database implements AutoCloseable {
             + " SET LOCAL idle_in_transaction_session_timeout = '10s'; " + DURABLY;
     private static final String READING = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
             + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
-            + " SET LOCAL jit = off";
+            + " SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
 
     private final PostgresSettings settings;
     private final HikariDataSource pool;
@@ -74,8 +78,8 @@ final class Database implements AutoCloseable {
             try {
                 return work.with(new Session(connection, '"' + settings.schema() + '"'));
             } catch (SQLException e) {
-                if (Failures.state(e).equals(Failures.READ_ONLY)) {
-                    // The address may lead to the primary by now.
+                if (Set.of(Failures.READ_ONLY, Failures.OTHER_STORE).contains(Failures.state(e))) {
+                    // The address may lead to the right server next time.
                     pool.evictConnection(connection);
                 }
                 throw e;
@@ -95,6 +99,23 @@ final class Database implements AutoCloseable {
 
     static <T extends @Nullable Object> T transaction(Session session, Work<T> work) throws SQLException {
         return within(session, WRITING, work);
+    }
+
+    /** Runs statements as one durable transaction in one round trip, and returns the rows of the last that has a result. */
+    static <T> List<T> atomically(Session session, List<Sql> statements, Session.Reader<T> reader) throws SQLException {
+        var parts = new ArrayList<Object>(List.of("BEGIN ISOLATION LEVEL READ COMMITTED;" + DURABLY + ";"));
+        statements.forEach(statement -> parts.addAll(List.of(statement, ";")));
+        parts.add("COMMIT");
+        try {
+            return session.query(Sql.of(parts.toArray()), reader);
+        } catch (SQLException | RuntimeException | Error e) {
+            rollBack(session.connection(), e);
+            throw e;
+        }
+    }
+
+    static void atomically(Session session, List<Sql> statements) throws SQLException {
+        atomically(session, statements, _ -> true);
     }
 
     private static <T extends @Nullable Object> T within(Session session, String begin, Work<T> work)
@@ -122,11 +143,6 @@ final class Database implements AutoCloseable {
     /** Runs blocking work on a thread of its own. */
     static <T extends @Nullable Object> CompletionStage<T> async(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
-    }
-
-    /** Returns the number of connections in use. */
-    int busy() {
-        return pool.isClosed() ? 0 : pool.getHikariPoolMXBean().getActiveConnections();
     }
 
     @Override

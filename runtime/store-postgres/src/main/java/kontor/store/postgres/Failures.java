@@ -1,15 +1,19 @@
 package kontor.store.postgres;
 
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
 /** Turns the errors of PostgreSQL and its driver into refusals that name the cause. */
 final class Failures {
-    static final String UNIQUE_VIOLATION = "23505";
-    static final String LOCK_NOT_AVAILABLE = "55P03";
+    static final String NO_RIGHT = "42501";
+    /** A state of our own: the schema does not hold the expected store. */
+    static final String OTHER_STORE = "KN001";
+
     static final String READ_ONLY = "25006";
 
     private Failures() {}
@@ -21,7 +25,13 @@ final class Failures {
         var server = "PostgreSQL at " + settings.url();
         var code = code(state(cause), said.toLowerCase(Locale.ROOT));
         var text = switch (code) {
-            case POSTGRES_UNREACHABLE -> server + " is not reachable (" + said + "); check that it runs, and the URL";
+            case POSTGRES_UNREACHABLE ->
+                isLocked(cause)
+                        ? "another session of " + server + " holds a lock (" + said + "); pg_stat_activity shows which"
+                        : server + " is not reachable (" + said + "); check that it runs, and the URL";
+            case SCHEMA_OF_ANOTHER ->
+                settings.place() + " cannot be used (" + said
+                        + "); check KONTOR_POSTGRES_URL, and give each cluster its own KONTOR_POSTGRES_SCHEMA";
             case POSTGRES_REFUSES_LOGIN ->
                 server + " does not let " + settings.url().user() + " in (" + said
                         + "); check the user, the password, the database and sslmode in KONTOR_POSTGRES_URL";
@@ -43,15 +53,39 @@ final class Failures {
         return Objects.requireNonNullElse(failure.getSQLState(), "08000");
     }
 
+    /** Whether a transaction has failed, and was not committed, because it had to wait for another. */
+    static boolean isLocked(SQLException failure) {
+        return Set.of("55P03", "40P01").contains(state(failure));
+    }
+
+    /** Whether a transaction has failed because rows were not as it had assumed. */
+    static boolean isRace(SQLException failure) {
+        return Set.of("23505", "40001").contains(state(failure));
+    }
+
+    /** Whether a value does not fit the type of what it is compared with. */
+    static boolean isMistyped(SQLException failure) {
+        return state(failure).startsWith("22") || state(failure).equals("42883");
+    }
+
+    /** Whether the server or the way to it is at fault, and not the content of a statement. A commit may then have taken effect. */
+    static boolean isOutage(SQLException failure) {
+        var state = state(failure);
+        return failure instanceof SQLTransientConnectionException
+                || state.matches("(08|25|28|3D|53|57|58).*")
+                || Set.of(NO_RIGHT, OTHER_STORE).contains(state);
+    }
+
     private static Code code(String state, String said) {
         return switch (state) {
             case "28000", "28P01", "3D000", "08004" -> Code.POSTGRES_REFUSES_LOGIN;
-            case "42501" -> Code.POSTGRES_RIGHT_MISSING;
+            case OTHER_STORE -> Code.SCHEMA_OF_ANOTHER;
+            case NO_RIGHT -> Code.POSTGRES_RIGHT_MISSING;
             case READ_ONLY -> Code.POSTGRES_READ_ONLY;
             case "53100" -> Code.DISK_FULL;
             case "57014" -> Code.READ_TOO_SLOW;
             case "54000" -> Code.WRITE_TOO_LARGE;
-            case "53300", "25P03" -> Code.POSTGRES_UNREACHABLE;
+            case "53300", "25P03", "55P03", "40P01" -> Code.POSTGRES_UNREACHABLE;
             default -> {
                 if (!state.startsWith("08") && !state.startsWith("57P")) {
                     yield Code.STORE_FAILED;

@@ -9,10 +9,13 @@ import kontor.sdk.spi.Code;
  * The settings of a store on PostgreSQL.
  *
  * @param connections the size of the pool for reads
- * @param timeout how long a connection is waited for, and a write is tried
+ * @param timeout how long a connection is waited for
  * @param queueBytes how much may wait for the writer
  */
 record PostgresSettings(PostgresUrl url, String schema, int connections, Duration timeout, long queueBytes) {
+    /** The connections of a node beside its pool for reads: the writer's, and those of the cluster's lease and of persons' keys. */
+    static final int OTHER_CONNECTIONS = 6;
+
     // Leaves room for a suffix within PostgreSQL's 63 bytes.
     private static final Pattern SCHEMA = Pattern.compile("(?!pg_)[a-z_][a-z0-9_]{0,47}");
 

@@ -4,9 +4,13 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * or on any other state of a session. A {@code String} parameter is {@linkplain Texts escaped}, and {@link #text} reads it back.
  */
 record Session(Connection connection, String quotedSchema) {
+    // JIT would take the cost that disables a kind of scan for a reason to compile.
+    private static final String INDEXED =
+            "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);";
+
+    private record Untyped(String text) {}
+
     /** Converts the current row of a result. */
     interface Reader<T extends @Nullable Object> {
         T read(ResultSet row) throws SQLException;
@@ -26,19 +36,68 @@ record Session(Connection connection, String quotedSchema) {
         return Texts.unescape(row.getString(column));
     }
 
+    /** Runs one or more statements in one round trip, and returns the rows of the last that has a result. */
     <T> List<T> query(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
-        try (var statement = prepare(sql, values);
-                var rows = statement.executeQuery()) {
+        try (var statement = prepare(sql, values)) {
+            ResultSet last = null;
+            for (var hasRows = statement.execute();
+                    hasRows || statement.getUpdateCount() >= 0;
+                    hasRows = statement.getMoreResults(Statement.KEEP_CURRENT_RESULT)) {
+                last = hasRows ? statement.getResultSet() : last;
+            }
             var found = new ArrayList<T>();
-            while (rows.next()) {
-                found.add(reader.read(rows));
+            while (last != null && last.next()) {
+                found.add(reader.read(last));
             }
             return found;
         }
     }
 
+    /** Binds texts without a type, so that they take that of what they are compared with. */
     <T> List<T> query(Sql sql, Reader<T> reader) throws SQLException {
-        return query(sql.text(), reader, sql.values().toArray());
+        return query(sql.text(), reader, untyped(sql));
+    }
+
+    private static @Nullable Object[] untyped(Sql sql) {
+        return sql.values().stream()
+                .map(value -> value instanceof String text ? new Untyped(text) : value)
+                .toArray();
+    }
+
+    /** Runs a query that must use an index, even if its plan is made while the table is small and kept while it grows. */
+    <T> List<T> indexed(Sql sql, Reader<T> reader) throws SQLException {
+        return query(Sql.of(INDEXED, sql), reader);
+    }
+
+    /** Like {@link #indexed}, for rows that have a key. */
+    <K, V> Map<K, V> byKey(Sql sql, Reader<Map.Entry<K, V>> reader) throws SQLException {
+        var found = new HashMap<K, V>();
+        indexed(sql, reader).forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+        return found;
+    }
+
+    /** Returns the rest of the condition that a column of text has one of these values. */
+    static Sql anyOf(Collection<String> texts) {
+        return Sql.of(" = ANY(", Sql.value(texts.toArray(String[]::new)), "::text[])");
+    }
+
+    /** Reads a result of any size for as long as the reader says so. It needs a transaction, and may be used once in it. */
+    void stream(Sql sql, int perFetch, Reader<Boolean> reader) throws SQLException {
+        // The driver's own cursors are prepared statements, which a pooler may lose.
+        update(Sql.of("SET LOCAL cursor_tuple_fraction = 1; DECLARE result NO SCROLL CURSOR FOR ", sql));
+        try (var statement = connection.createStatement()) {
+            for (int read = perFetch; read == perFetch; ) {
+                var rows = statement.executeQuery("FETCH " + perFetch + " FROM result");
+                read = 0;
+                while (rows.next() && reader.read(rows)) {
+                    read++;
+                }
+            }
+        }
+    }
+
+    int update(Sql sql) throws SQLException {
+        return update(sql.text(), untyped(sql));
     }
 
     <T> Optional<T> first(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
@@ -59,6 +118,7 @@ record Session(Connection connection, String quotedSchema) {
             switch (values[i]) {
                 case null -> statement.setNull(i + 1, Types.OTHER);
                 case String text -> statement.setString(i + 1, Texts.escape(text));
+                case Untyped(var text) -> statement.setObject(i + 1, Texts.escape(text), Types.OTHER);
                 case String[] texts -> statement.setObject(i + 1, escaped(texts));
                 case Object other -> statement.setObject(i + 1, other);
             }

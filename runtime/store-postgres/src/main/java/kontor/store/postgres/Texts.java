@@ -9,7 +9,7 @@ final class Texts {
     private static final char LOW_LEAD = 1;
     private static final char ZERO = 2;
     private static final char ONE = 3;
-    private static final char HIGH_LEAD = Character.MIN_SURROGATE - 1;
+    static final char HIGH_LEAD = Character.MIN_SURROGATE - 1;
     private static final int LOW_DIGITS = 2;
     private static final int HIGH_DIGITS = 12;
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A noun's table in one kind of database: how it holds fields, and the SQL in which databases differ. An instance serves one query.
  *
- * <p>The table has the columns {@code _row} (a number), {@code id} and {@code _deleted} (0 or 1). A <em>key</em> is a {@code Long}, a
+ * <p>The table has the columns {@code id} and {@code _deleted} (0 or 1). A <em>key</em> is a {@code Long}, a
  * {@code Double} or a {@code String} that the database compares as {@link kontor.kernel.where.Matching} compares the value. A path of an
  * unknown field is refused with KON-3430.
  */
@@ -38,6 +38,9 @@ public interface Dialect {
     /** Returns the table's quoted name. */
     String table();
 
+    /** Returns the expression for a row's number, or any constant if rows are found by their ids. */
+    String rowNumber();
+
     /** Returns the column of a field, {@code id}, {@code version}, {@code createdAt} and {@code updatedAt} included; null if it has none. */
     @Nullable
     Column column(String path);
@@ -59,11 +62,14 @@ public interface Dialect {
     /** Returns the condition that a text column contains the text of a key. */
     Sql contains(String column, Object key);
 
-    /** Returns the operand of {@code IN} for one or more keys. */
-    default Sql list(List<Object> keys) {
-        return Sql.list(keys);
+    /** Returns the comparison of an expression with a key, by a sign between spaces. */
+    default Sql compared(Sql expression, String sign, Object key) {
+        return Sql.of(expression, sign, Sql.value(key));
     }
 
-    /** Returns the words after an expression in {@code ORDER BY} that make NULL smaller than any key. */
-    String direction(boolean descending);
+    /** Returns the condition that a column has one of some keys. */
+    Sql in(String column, List<Object> keys);
+
+    /** Returns an expression's part of {@code ORDER BY}, in which NULL is smaller than any key. */
+    Sql order(Sql expression, boolean descending);
 }

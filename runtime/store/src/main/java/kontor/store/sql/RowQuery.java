@@ -24,14 +24,14 @@ public final class RowQuery {
      */
     public static Sql keys(Dialect dialect, Filter filter, List<Sort<?>> sorts, @Nullable Place after, int limit) {
         var where = WhereSql.from(dialect, filter);
-        var select = Sql.of("SELECT _row, id");
+        var select = Sql.of("SELECT ", dialect.rowNumber(), ", id");
         var order = Sql.of(" ORDER BY ");
         for (int i = 0; i < sorts.size(); i++) {
             var sort = sorts.get(i);
             var column = dialect.column(sort.field());
             var expression = column == null ? dialect.sortKey(sort.field()) : Sql.of(column.comparable());
             select = Sql.of(select, ", ", expression);
-            order = Sql.of(order, expression, dialect.direction(sort.descending()), ", ");
+            order = Sql.of(order, dialect.order(expression, sort.descending()), ", ");
             if (after != null) {
                 // (k1, k2, id) after (v1, v2, last): k1 after v1, or k1 is v1 and (k2 after v2, or k2 is v2 and id >
                 // last).
@@ -39,7 +39,7 @@ public final class RowQuery {
                 where = Sql.of(
                         where,
                         " AND ",
-                        key == null || sort.descending() ? Sql.of() : seek(expression, key),
+                        key == null || sort.descending() ? Sql.of() : seek(dialect, expression, key),
                         "(",
                         beyond(dialect, expression, key, sort.descending()),
                         " OR (",
@@ -67,8 +67,8 @@ public final class RowQuery {
     }
 
     // Repeats the lower bound in a form that an index can seek to.
-    private static Sql seek(Sql expression, Object key) {
-        return Sql.of(expression, " >= ", Sql.value(key), " AND ");
+    private static Sql seek(Dialect dialect, Sql expression, Object key) {
+        return Sql.of(dialect.compared(expression, " >= ", key), " AND ");
     }
 
     private static Sql beyond(Dialect dialect, Sql expression, @Nullable Object key, boolean descending) {

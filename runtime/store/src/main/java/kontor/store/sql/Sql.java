@@ -32,6 +32,11 @@ public record Sql(String text, List<@Nullable Object> values) {
         return new Sql("?", Collections.singletonList(value));
     }
 
+    /** Returns a further condition, such as {@code AND type = ?}, or nothing if there is no value. */
+    public static Sql and(String comparison, @Nullable Object value) {
+        return value == null ? of() : of(" AND ", comparison, value(value));
+    }
+
     /** Returns a list in parentheses, with a parameter for each value. */
     public static Sql list(List<Object> values) {
         return new Sql("(" + String.join(", ", Collections.nCopies(values.size(), "?")) + ")", new ArrayList<>(values));

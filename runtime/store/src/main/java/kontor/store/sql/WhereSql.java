@@ -104,8 +104,8 @@ public final class WhereSql {
         return Sql.of("(", column.comparable(), " IS NOT NULL AND ", comparison, ")");
     }
 
-    private static Sql compared(Column column, String sign, Object key) {
-        return Sql.of(column.comparable(), sign, Sql.value(key));
+    private Sql compared(Column column, String sign, Object key) {
+        return dialect.compared(Sql.of(column.comparable()), sign, key);
     }
 
     /** Returns the key of a text in a column of text. */
@@ -185,15 +185,10 @@ public final class WhereSql {
         }
         return keys.isEmpty()
                 ? none
-                : Sql.of(
-                        "(",
-                        none,
-                        " OR ",
-                        existsAnd(column, Sql.of(column.comparable(), " IN ", dialect.list(keys))),
-                        ")");
+                : Sql.of("(", none, " OR ", existsAnd(column, dialect.in(column.comparable(), keys)), ")");
     }
 
-    private static Sql startsWith(Column column, String prefix) {
+    private Sql startsWith(Column column, String prefix) {
         if (prefix.isEmpty()) {
             return exists(column, true);
         }

@@ -139,6 +139,11 @@ public final class PostgresServer implements AutoCloseable {
         return folder.resolve("server.log");
     }
 
+    /** Returns the server's data directory. */
+    public Path data() {
+        return folder.resolve("data");
+    }
+
     public int port() {
         return port;
     }

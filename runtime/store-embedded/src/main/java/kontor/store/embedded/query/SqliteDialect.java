@@ -14,12 +14,13 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.embedded.schema.DecimalKey;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.sqlite.CallbackFunction;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.DecimalKey;
 import kontor.store.sql.Dialect;
+import kontor.store.sql.Dialect.Selected;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,11 @@ public final class SqliteDialect implements Dialect {
     @Override
     public String table() {
         return table.relation();
+    }
+
+    @Override
+    public String rowNumber() {
+        return "_row";
     }
 
     @Override
@@ -131,14 +137,15 @@ public final class SqliteDialect implements Dialect {
     }
 
     @Override
-    public Sql list(List<Object> keys) {
-        return keys.size() > MAX_BOUND_VALUES
+    public Sql in(String column, List<Object> keys) {
+        var list = keys.size() > MAX_BOUND_VALUES
                 ? Sql.of("(SELECT value FROM json_each(", Sql.value(Json.text(Json.of(keys))), "))")
                 : Sql.list(keys);
+        return Sql.of(column, " IN ", list);
     }
 
     @Override
-    public String direction(boolean descending) {
-        return descending ? " DESC" : "";
+    public Sql order(Sql expression, boolean descending) {
+        return Sql.of(expression, descending ? " DESC" : "");
     }
 }

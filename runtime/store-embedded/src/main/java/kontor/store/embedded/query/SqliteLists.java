@@ -121,15 +121,10 @@ public final class SqliteLists implements ListRows {
                 Sql.value(Math.max(floor, scan.after())),
                 " AND m.position < ",
                 Sql.value(scan.before()),
-                and("m.accepted >= ", TimeColumns.of(scan.since())),
-                and("m.type = ", scan.type()),
+                Sql.and("m.accepted >= ", TimeColumns.of(scan.since())),
+                Sql.and("m.type = ", scan.type()),
                 scan.newestFirst() ? " ORDER BY m.position DESC LIMIT " : " ORDER BY m.position LIMIT ",
                 Sql.value(limit));
-    }
-
-    // A comparison that is left out without a value.
-    private static Sql and(String comparison, @Nullable Object value) {
-        return value == null ? Sql.of() : Sql.of(" AND ", comparison, Sql.value(value));
     }
 
     // No message before this position was accepted at or after the instant.
@@ -158,7 +153,7 @@ public final class SqliteLists implements ListRows {
                 " JOIN k_message m ON m.position = r.message WHERE r.run < ",
                 Sql.value(before.position()),
                 state == null ? "" : " AND " + isIn(state),
-                and("r.rule = ", rule),
+                Sql.and("r.rule = ", rule),
                 " ORDER BY r.run DESC LIMIT ",
                 Sql.value(sink.most()));
         return listReaders.scan(
@@ -190,7 +185,7 @@ public final class SqliteLists implements ListRows {
     public CompletionStage<Long> countRuns(RunState state, @Nullable String rule, long enough) {
         var sql = Sql.of(
                 "SELECT count(*) FROM (SELECT 1 FROM k_run r " + index(state) + " WHERE " + isIn(state),
-                and("r.rule = ", rule),
+                Sql.and("r.rule = ", rule),
                 " LIMIT ",
                 Sql.value(enough),
                 ")");

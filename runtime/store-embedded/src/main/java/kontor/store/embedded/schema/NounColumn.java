@@ -2,13 +2,9 @@ package kontor.store.embedded.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +17,9 @@ import java.time.ZonedDateTime;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.text.TimeText;
+import kontor.store.sql.DecimalKey;
 import kontor.store.sql.Dialect;
+import kontor.store.sql.StoredNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,23 +156,15 @@ public record NounColumn(String field, Shape shape, Kind kind, String name, bool
         }
         return switch (kind) {
             case TEXT -> TextNode.valueOf(value.toString());
-            case WHOLE -> whole(((Number) value).longValue());
+            case WHOLE -> StoredNumbers.whole(((Number) value).longValue());
             case BOOL -> BooleanNode.valueOf(((Number) value).longValue() != 0);
             case INSTANT -> Json.of(TimeColumns.read(value));
             case LOCAL -> TextNode.valueOf(SortableYear.decode(value.toString()));
-            case KEYED -> shape instanceof Shape.Time ? TextNode.valueOf(value.toString()) : number(value.toString());
+            case KEYED ->
+                shape instanceof Shape.Time
+                        ? TextNode.valueOf(value.toString())
+                        : StoredNumbers.parse(value.toString());
             case JSON -> Json.parseOwn(value.toString());
         };
-    }
-
-    private static JsonNode whole(long number) {
-        return number == (int) number ? IntNode.valueOf((int) number) : LongNode.valueOf(number);
-    }
-
-    private static JsonNode number(String text) {
-        if (text.indexOf('.') >= 0 || text.indexOf('E') >= 0) {
-            return DecimalNode.valueOf(new BigDecimal(text));
-        }
-        return text.length() < 19 ? whole(Long.parseLong(text)) : Json.of(new BigInteger(text));
     }
 }

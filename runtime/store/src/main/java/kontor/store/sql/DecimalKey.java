@@ -1,4 +1,4 @@
-package kontor.store.embedded.schema;
+package kontor.store.sql;
 
 import java.math.BigDecimal;
 

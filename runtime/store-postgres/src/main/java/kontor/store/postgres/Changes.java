@@ -1,0 +1,60 @@
+package kontor.store.postgres;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import kontor.store.sql.Sql;
+
+/**
+ * The rows that a batch changes, each once however many writes touch it, and the statements that do so: one for each table and kind of
+ * change. A statement fails the transaction if the store is not as the batch has assumed.
+ */
+final class Changes {
+    final LogChanges log = new LogChanges();
+    final EntityChanges entities = new EntityChanges();
+    final SlotChanges slots = new SlotChanges();
+
+    private final List<Sql> statements = new ArrayList<>();
+    private long rows;
+
+    /** Returns a statement that fails with a serialization failure unless a change affects so many rows. */
+    static Sql exactly(int rows, Sql change) {
+        return Sql.of(
+                "WITH changed AS (",
+                change,
+                " RETURNING 1) SELECT {schema}.expect(count(*) = ",
+                Sql.value(rows),
+                ") FROM changed");
+    }
+
+    List<Sql> statements(Set<String> assumedRuns) {
+        log.addTo(this, assumedRuns);
+        entities.addTo(this);
+        slots.addTo(this);
+        return statements;
+    }
+
+    /** Adds a statement about some rows, unless there are none. */
+    void add(String before, Unnest some, String after) {
+        if (some.size() > 0) {
+            add(some.size(), Sql.of(before, some.sql(), after));
+        }
+    }
+
+    /** Like {@link #add(String, Unnest, String)}, for an update that must find each of the rows. */
+    void addExactly(String before, Unnest some, String after) {
+        if (some.size() > 0) {
+            add(some.size(), exactly(some.size(), Sql.of(before, some.sql(), after)));
+        }
+    }
+
+    void add(int changed, Sql statement) {
+        rows += changed;
+        statements.add(statement);
+    }
+
+    /** Returns the number of rows in the statements. */
+    long rows() {
+        return rows;
+    }
+}

@@ -1,0 +1,57 @@
+package kontor.store.postgres;
+
+import java.util.Map;
+import java.util.TreeMap;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.model.Json;
+
+/** The {@link Changes} of entities: their events, their rows, and the vectors of those that are deleted. */
+final class EntityChanges {
+    private final Unnest events = new Unnest("version bigint, noun int, step int, time numeric, id text, kind text,"
+            + " change text, cause text, run text, request text, hash text");
+    private final Unnest deleted = new Unnest("noun int, id text");
+    private final Map<Integer, OfTable> tables = new TreeMap<>();
+
+    private record OfTable(NounTable table, Map<String, RowChange> rows) {}
+
+    void add(NounTable table, Stored stored) {
+        var event = stored.event();
+        events.add(
+                event.version(),
+                table.number(),
+                event.key().step(),
+                event.time(),
+                stored.id(),
+                event.kind().word(),
+                Json.text(event.change()),
+                event.cause() == null ? null : Bodies.of(event.cause()),
+                event.key().run(),
+                event.key().hash(),
+                event.hash());
+        tables.computeIfAbsent(table.number(), _ -> new OfTable(table, new TreeMap<>()))
+                .rows()
+                .computeIfAbsent(
+                        stored.id(), id -> new RowChange(id, stored.before().version()))
+                .apply(table, stored);
+        if (event.kind() == EntityEvent.Kind.DELETED) {
+            deleted.add(table.number(), stored.id());
+        }
+    }
+
+    void addTo(Changes changes) {
+        for (var one : tables.values()) {
+            var added = one.rows().values().stream().filter(RowChange::isNew).toList();
+            var updated =
+                    one.rows().values().stream().filter(row -> !row.isNew()).toList();
+            if (!added.isEmpty()) {
+                changes.add(added.size(), RowChange.insert(one.table(), added));
+            }
+            if (!updated.isEmpty()) {
+                changes.add(updated.size(), Changes.exactly(updated.size(), RowChange.update(one.table(), updated)));
+            }
+        }
+        changes.add("INSERT INTO {schema}.event SELECT * FROM ", events, "");
+        changes.add("DELETE FROM {schema}.vector v USING ", deleted, " WHERE v.noun = u.noun AND v.id = u.id");
+    }
+}

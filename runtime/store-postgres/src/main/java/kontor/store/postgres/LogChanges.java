@@ -1,0 +1,167 @@
+package kontor.store.postgres;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import kontor.kernel.backend.Recovery;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepRecord;
+import kontor.store.postgres.MessageReads.Identity;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Changes} of messages, runs and steps. */
+final class LogChanges {
+    private static final String RUN = "id text, state text, due numeric, body text, result text";
+
+    private final Map<Identity, Appended> appended = new LinkedHashMap<>();
+    private final Map<Identity, List<String>> dispatched = new LinkedHashMap<>();
+    private final Map<String, Identity> started = new HashMap<>();
+    private final Map<String, RunRecord> runs = new LinkedHashMap<>();
+    private final Map<RunReads.Step, StepRecord> steps = new LinkedHashMap<>();
+
+    /** A new message. It has a position already only if it comes from another store. */
+    private record Appended(@Nullable Long position, Message message, boolean pending, int shard) {}
+
+    void append(@Nullable Long position, Message message, boolean pending, int shard) {
+        appended.put(Identity.of(message), new Appended(position, message, pending, shard));
+    }
+
+    void dispatch(Identity message, List<RunRecord> its) {
+        dispatched.put(message, its.stream().map(RunRecord::id).toList());
+        for (var run : its) {
+            started.put(run.id(), message);
+            runs.put(run.id(), run);
+        }
+    }
+
+    void move(RunRecord run) {
+        runs.put(run.id(), run);
+    }
+
+    void put(RunReads.Step key, StepRecord step) {
+        steps.put(key, step);
+    }
+
+    void addTo(Changes changes, Set<String> assumedRuns) {
+        addMessages(changes);
+        addDispatches(changes);
+        addRuns(changes);
+        var unchecked = assumedRuns.stream().filter(id -> !runs.containsKey(id)).toList();
+        if (!unchecked.isEmpty()) {
+            changes.add(
+                    0,
+                    Sql.of(
+                            "SELECT {schema}.expect(count(*) = ",
+                            Sql.value(unchecked.size()),
+                            ") FROM {schema}.run WHERE id",
+                            Session.anyOf(unchecked)));
+        }
+        addSteps(changes);
+    }
+
+    private void addMessages(Changes changes) {
+        var rows = new Unnest("position bigint, accepted numeric, shard int, pending boolean, id text, source text,"
+                + " type text, runs text, body text");
+        long highest = 0;
+        for (var one : appended.values()) {
+            var message = one.message();
+            var its = dispatched.remove(Identity.of(message));
+            rows.add(
+                    one.position(),
+                    message.accepted(),
+                    one.shard(),
+                    one.pending() && its == null,
+                    message.id(),
+                    message.source(),
+                    message.type(),
+                    list(its),
+                    Bodies.of(message));
+            highest = Math.max(highest, Objects.requireNonNullElse(one.position(), 0L));
+        }
+        if (highest > 0) {
+            changes.add(
+                    0,
+                    Sql.of(
+                            "SELECT setval('{schema}.message_position', greatest(last_value, ",
+                            Sql.value(highest),
+                            ")) FROM {schema}.message_position"));
+        }
+        changes.add(
+                "INSERT INTO {schema}.message SELECT coalesce(u.position, nextval('{schema}.message_position')),"
+                        + " shard, pending, accepted, id, source, type, runs, body FROM ",
+                rows,
+                "");
+    }
+
+    private static @Nullable String list(@Nullable List<String> ids) {
+        return ids == null || ids.isEmpty() ? null : Bodies.of(ids.toArray(String[]::new));
+    }
+
+    private void addDispatches(Changes changes) {
+        var rows = new Unnest("id text, source text, runs text");
+        dispatched.forEach((message, its) -> rows.add(message.id(), message.source(), list(its)));
+        // The cast keeps the planner from the index of all pending messages, which it may believe to be empty.
+        changes.addExactly(
+                "UPDATE {schema}.message m SET pending = false, runs = u.runs FROM ",
+                rows,
+                " WHERE m.id = u.id AND m.source = u.source AND m.pending::int = 1");
+    }
+
+    private void addRuns(Changes changes) {
+        var added = new Unnest(RUN + ", shard int, is_row boolean, rule text, source text, message text");
+        var moved = new Unnest(RUN);
+        for (var run : runs.values()) {
+            var message = started.get(run.id());
+            var result = run.result() == null ? null : Json.text(run.result());
+            if (message == null) {
+                moved.add(run.id(), run.state(), due(run), Bodies.ofRun(run), result);
+            } else {
+                added.add(
+                        run.id(),
+                        run.state(),
+                        due(run),
+                        Bodies.ofRun(run),
+                        result,
+                        run.shard(),
+                        run.row() != null,
+                        run.rule(),
+                        message.source(),
+                        message.id());
+            }
+        }
+        changes.add(
+                "INSERT INTO {schema}.run(id, state, due, body, result, shard, is_row, rule, source, message)"
+                        + " SELECT * FROM ",
+                added,
+                "");
+        changes.addExactly(
+                "UPDATE {schema}.run r SET state = u.state, due = u.due, body = u.body, result = u.result FROM ",
+                moved,
+                " WHERE r.id = u.id");
+    }
+
+    // When a recovery needs the run: always, from the time of its timer, or never. NULL once it has ended.
+    private static @Nullable Object due(RunRecord run) {
+        var timer = Recovery.timer(run);
+        if (timer != null) {
+            return timer.at();
+        }
+        return run.state().ended() ? null : Recovery.isAwake(run) ? "-Infinity" : "Infinity";
+    }
+
+    private void addSteps(Changes changes) {
+        var added = new Unnest("run text, step int, body text");
+        var put = new Unnest("run text, step int, body text");
+        steps.forEach((key, step) ->
+                (started.containsKey(key.run()) ? added : put).add(key.run(), key.index(), Bodies.of(step)));
+        var insert = "INSERT INTO {schema}.step SELECT * FROM ";
+        changes.add(insert, added, "");
+        changes.add(insert, put, " ON CONFLICT (run, step) DO UPDATE SET body = excluded.body");
+    }
+}

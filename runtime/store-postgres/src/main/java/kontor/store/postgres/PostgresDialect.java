@@ -1,0 +1,199 @@
+package kontor.store.postgres;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Arrays;
+import java.util.List;
+import kontor.kernel.model.Shape;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import kontor.sdk.words.Condition.Operator;
+import kontor.store.sql.Dialect;
+import kontor.store.sql.Dialect.Selected;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
+
+/** A noun's table in PostgreSQL. Keys are bound as text without a type, and all text has the collation "C". */
+record PostgresDialect(NounTable of) implements Dialect {
+    /** An entry of an index holds 2,700 bytes, so a text is indexed by this many of its first characters. */
+    private static final int INDEXED_LENGTH = 250;
+
+    /** Returns the expression by which a column is indexed. */
+    static String indexed(FieldColumn column) {
+        return column.comparableType().equals("text") ? prefix(column.comparable()) : column.comparable();
+    }
+
+    private static String prefix(String expression) {
+        return "left(" + expression + ", " + INDEXED_LENGTH + ")";
+    }
+
+    private boolean hasPrefixIndex(String expression) {
+        return of.indexed().stream()
+                .anyMatch(column -> column.comparable().equals(expression)
+                        && !indexed(column).equals(expression));
+    }
+
+    // A text's beginning compares with a shorter key as the whole text does.
+    private static boolean isShort(Object key) {
+        return Texts.escape(key.toString()).length() < INDEXED_LENGTH;
+    }
+
+    @Override
+    public String table() {
+        return of.relation();
+    }
+
+    @Override
+    public String rowNumber() {
+        return "0";
+    }
+
+    @Override
+    public @Nullable Column column(String path) {
+        var column = of.holding(path);
+        return column.field().equals(path) && column.kind() != FieldColumn.Kind.JSON ? column : null;
+    }
+
+    @Override
+    public Sql compared(Sql expression, String sign, Object key) {
+        var exact = Dialect.super.compared(expression, sign, key);
+        if (!hasPrefixIndex(expression.text())) {
+            return exact;
+        }
+        var prefix = prefix(expression.text());
+        if (isShort(key)) {
+            return Sql.of(prefix, sign, Sql.value(key));
+        }
+        var inclusive = sign.contains("=") ? sign : sign.stripTrailing() + "= ";
+        return Sql.of("(", prefix, inclusive, new Sql(prefix("?"), List.of(key)), " AND ", exact, ")");
+    }
+
+    @Override
+    public Sql in(String column, List<Object> keys) {
+        var isIndexed = hasPrefixIndex(column) && keys.stream().allMatch(PostgresDialect::isShort);
+        var type = of.comparableType(column);
+        return Sql.of(isIndexed ? prefix(column) : column, " = ANY(", texts(keys), "::" + type + "[])");
+    }
+
+    private static Sql texts(List<?> keys) {
+        return Sql.value(keys.stream().map(Object::toString).toArray(String[]::new));
+    }
+
+    @Override
+    public Sql order(Sql expression, boolean descending) {
+        var direction = descending ? " DESC NULLS LAST" : " NULLS FIRST";
+        return Sql.of(
+                hasPrefixIndex(expression.text()) ? prefix(expression.text()) + direction + ", " : "",
+                expression,
+                direction);
+    }
+
+    @Override
+    public String constant(boolean holds) {
+        return holds ? "TRUE" : "FALSE";
+    }
+
+    // IS NOT DISTINCT FROM would not use an index.
+    @Override
+    public Sql is(Sql expression, @Nullable Object key, boolean same) {
+        var is = key == null
+                ? Sql.of(expression, " IS NULL")
+                : Sql.of(expression, " IS NOT NULL AND ", compared(expression, " = ", key));
+        return Sql.of(same ? "(" : "NOT (", is, ")");
+    }
+
+    @Override
+    public Sql contains(String column, Object key) {
+        return Sql.of("strpos(", column, ", ", Sql.value(key), ") > 0");
+    }
+
+    @Override
+    public Selected selected(String path) {
+        var column = of.holding(path);
+        var parts = path.split("\\.", 2);
+        return new Selected(
+                Sql.of(column.quoted()),
+                stored -> parts.length == 1 ? column.json(stored) : Matching.at(column.json(stored), parts[1]));
+    }
+
+    // --- values inside JSON
+
+    private Sql node(String path) {
+        var column = of.holding(path);
+        if (column.kind() != FieldColumn.Kind.JSON) {
+            throw of.unknown(path);
+        }
+        var node = Sql.of(column.comparable());
+        for (var part : Arrays.stream(path.split("\\.", -1)).skip(1).toList()) {
+            node = Sql.of(node, " -> ", Sql.value(part), "::text");
+        }
+        return node;
+    }
+
+    private Sql key(String path) {
+        var node = node(path);
+        return Sql.of("(coalesce(", node, " ->> '" + JsonKeys.OWN + "', ", node, " #>> '{}') COLLATE \"C\")");
+    }
+
+    // Lists and objects have no order, and sort as a missing value does.
+    @Override
+    public Sql sortKey(String path) {
+        var node = node(path);
+        return Sql.of("((CASE jsonb_typeof(", node, ") WHEN 'string' THEN ", node, " #>> '{}' END) COLLATE \"C\")");
+    }
+
+    @Override
+    public Sql test(Filter.Compare compare) {
+        var stored = key(compare.field());
+        var shape = Filters.shape(of.noun(), compare.field());
+        var value = compare.value();
+        var test = switch (compare.operator()) {
+            case EQ, NE -> among(stored, shape, List.of(value));
+            case IN, NIN -> among(stored, shape, value.valueStream().toList());
+            case GT -> ordered(stored, " > ", shape, value);
+            case GTE -> ordered(stored, " >= ", shape, value);
+            case LT -> ordered(stored, " < ", shape, value);
+            case LTE -> ordered(stored, " <= ", shape, value);
+            case EXISTS -> is(stored, null, !value.booleanValue());
+            case STARTS_WITH -> Sql.of("starts_with(", stored, ", ", Sql.value(JsonKeys.of(null, value)), ")");
+            case CONTAINS -> Sql.of(hasElement(compare, shape), " OR ", hasText(stored, value));
+        };
+        var isNegated = compare.operator() == Operator.NE || compare.operator() == Operator.NIN;
+        return Sql.of("((", test, isNegated ? ") IS NOT TRUE)" : ") IS TRUE)");
+    }
+
+    private static Sql among(Sql stored, @Nullable Shape shape, List<JsonNode> values) {
+        var keys = values.stream()
+                .filter(value -> !value.isNull())
+                .map(value -> JsonKeys.of(shape, value))
+                .toList();
+        var among = Sql.of(stored, " = ANY(", texts(keys), "::text[])");
+        return keys.size() == values.size() ? among : Sql.of(among, " OR ", stored, " IS NULL");
+    }
+
+    private static Sql ordered(Sql stored, String sign, @Nullable Shape shape, JsonNode value) {
+        if (!value.isNumber() && !value.isTextual()) {
+            return Sql.of("FALSE");
+        }
+        var key = JsonKeys.of(shape, value);
+        return Sql.of("left(", stored, ", 1) = '" + key.charAt(0) + "' AND ", stored, sign, Sql.value(key));
+    }
+
+    private Sql hasElement(Filter.Compare compare, @Nullable Shape shape) {
+        var key = JsonKeys.of(JsonKeys.element(shape), compare.value());
+        return Sql.of("jsonb_exists(", node(compare.field()), " -> '" + JsonKeys.ELEMENTS + "', ", Sql.value(key), ")");
+    }
+
+    private static Sql hasText(Sql stored, JsonNode text) {
+        return text.isTextual()
+                ? Sql.of(
+                        "left(",
+                        stored,
+                        ", 1) = '" + JsonKeys.TEXT + "' AND strpos(substr(",
+                        stored,
+                        ", 2), ",
+                        Sql.value(text.textValue()),
+                        ") > 0")
+                : Sql.of("FALSE");
+    }
+}

@@ -1,0 +1,119 @@
+package kontor.store.postgres;
+
+import java.util.Collection;
+import java.util.Map;
+import kontor.kernel.archive.Archive;
+import kontor.kernel.backend.Backend;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Meters;
+import kontor.kernel.port.Store;
+import kontor.store.spi.Documents;
+import kontor.store.spi.NodeStore;
+import org.jspecify.annotations.Nullable;
+
+/** A schema in PostgreSQL that one or several nodes read and write; see docs/internals/postgres.md. */
+final class PostgresStore extends NodeStore {
+    private final Catalog nouns;
+    private final Reads reads;
+    private final Figures figures;
+    private final Writer writer;
+    private final Backend backend;
+    private final Store forPeople;
+
+    private PostgresStore(Catalog nouns, Reads reads, Figures figures, Writer writer, @Nullable Reads ofPeople) {
+        this.nouns = nouns;
+        this.reads = reads;
+        this.figures = figures;
+        this.writer = writer;
+        var slowReads = ofPeople == null ? reads : ofPeople;
+        this.backend = new Backend(
+                writer,
+                new PostgresShardRows(reads),
+                new PostgresEntities(nouns, writer, reads, slowReads),
+                new PostgresLists(nouns, reads, slowReads));
+        // People's lists leave half of the connections to the business.
+        int half = reads.database().settings().connections() / 2;
+        this.forPeople = ofPeople != null
+                ? this
+                : new PostgresStore(nouns, reads, figures, writer, new Reads(reads.database(), figures, half));
+    }
+
+    /**
+     * Opens the store, and creates its schema and the tables of the nouns if they are missing. Refused with KON-3002 if the store has
+     * another number of shards, KON-3003 if a newer version has made it, and KON-38xx if the server cannot be used.
+     */
+    static PostgresStore open(PostgresSettings settings, Collection<NounModel> models, int shards, Meters meters) {
+        var store = connect(settings, shards, meters, true);
+        try {
+            store.adopt(models);
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** Opens the store, and changes no table's layout. Refused like {@link #open}, and with KON-3016 if there is no store. */
+    static PostgresStore asItIs(PostgresSettings settings, int shards) {
+        return connect(settings, shards, Meters.NONE, false);
+    }
+
+    private static PostgresStore connect(PostgresSettings settings, int shards, Meters meters, boolean mayChange) {
+        var database = new Database(settings, "reads", settings.connections());
+        try {
+            var marker = mayChange ? Tables.create(database, shards) : Tables.require(database, shards);
+            var nouns = new Catalog(database, mayChange);
+            var figures = new Figures(meters);
+            var reads = new Reads(database, figures, Integer.MAX_VALUE);
+            var writer = new Writer(reads, nouns, marker, figures);
+            writer.start();
+            return new PostgresStore(nouns, reads, figures, writer, null);
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    @Override
+    protected Backend backend() {
+        return backend;
+    }
+
+    @Override
+    protected Documents documents() {
+        return new PostgresDocuments(reads);
+    }
+
+    @Override
+    public Archive archive() {
+        return new Archive(backend, new PostgresArchive(nouns, reads), this::adopt);
+    }
+
+    @Override
+    public Store forPeople() {
+        return forPeople;
+    }
+
+    @Override
+    public String kind() {
+        return PostgresProvider.NAME;
+    }
+
+    @Override
+    public @Nullable String trouble() {
+        var trouble = figures.trouble();
+        return trouble == null ? null : trouble + "; writes wait, and nothing that was acknowledged is lost";
+    }
+
+    @Override
+    public Map<String, Double> figures() {
+        return figures.all(writer.queue());
+    }
+
+    @Override
+    public void close() {
+        try (var _ = reads.database()) {
+            writer.close();
+        }
+    }
+}

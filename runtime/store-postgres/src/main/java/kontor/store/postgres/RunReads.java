@@ -1,0 +1,123 @@
+package kontor.store.postgres;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import kontor.kernel.backend.ListRows;
+import kontor.kernel.backend.Sink;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.store.postgres.MessageReads.Identity;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
+
+/** Reads runs and their steps. */
+final class RunReads {
+    /** The columns of {@link #linked}. */
+    static final String LINKED = "SELECT body, result, source, message FROM {schema}.run WHERE ";
+
+    record Step(String run, int index) {}
+
+    /** A run with the identity of the message that it was started for. */
+    record Linked(RunRecord run, Identity message) {}
+
+    private RunReads() {}
+
+    static Linked linked(ResultSet row) throws SQLException {
+        return new Linked(Bodies.run(row, 1), new Identity(Session.text(row, 3), Session.text(row, 4)));
+    }
+
+    static Map<String, RunRecord> byId(Session session, Collection<String> ids) throws SQLException {
+        return ids.isEmpty()
+                ? Map.of()
+                : session.byKey(
+                        Sql.of("SELECT id, body, result FROM {schema}.run WHERE id", Session.anyOf(ids)),
+                        row -> Map.entry(Session.text(row, 1), Bodies.run(row, 2)));
+    }
+
+    static Map<String, Boolean> existing(Session session, Set<String> ids) throws SQLException {
+        return states(session, ids).keySet().stream().collect(Collectors.toMap(id -> id, _ -> true));
+    }
+
+    static Map<String, RunState> states(Session session, Collection<String> ids) throws SQLException {
+        return ids.isEmpty()
+                ? Map.of()
+                : session.byKey(
+                        Sql.of("SELECT id, state FROM {schema}.run WHERE id", Session.anyOf(ids)),
+                        row -> Map.entry(Session.text(row, 1), RunState.valueOf(row.getString(2))));
+    }
+
+    static Map<Step, StepRecord> steps(Session session, Set<Step> steps) throws SQLException {
+        var keys = new Unnest("run text, step int");
+        steps.forEach(step -> keys.add(step.run(), step.index()));
+        return session.byKey(
+                Sql.of(
+                        "SELECT u.run, u.step, body FROM ",
+                        keys.sql(),
+                        ", LATERAL (SELECT body FROM {schema}.step WHERE run = u.run AND step = u.step LIMIT 1) s"),
+                row -> Map.entry(new Step(Session.text(row, 1), row.getInt(2)), Bodies.read(row, 3, StepRecord.class)));
+    }
+
+    /** Adds their messages to runs, and their steps up to an index. It needs a snapshot. */
+    static List<ActiveRun> active(Session session, List<Linked> runs, int lastStep) throws SQLException {
+        if (runs.isEmpty()) {
+            return List.of();
+        }
+        var messages = MessageReads.byIdentity(
+                session, runs.stream().map(Linked::message).collect(Collectors.toSet()));
+        var steps = new HashMap<String, List<StepRecord>>();
+        session.indexed(
+                Sql.of(
+                        "SELECT run, body FROM {schema}.step WHERE step <= ",
+                        Sql.value(lastStep),
+                        " AND run",
+                        Session.anyOf(runs.stream().map(one -> one.run().id()).toList()),
+                        " ORDER BY run, step"),
+                row -> steps.computeIfAbsent(Session.text(row, 1), _ -> new ArrayList<>())
+                        .add(Bodies.read(row, 2, StepRecord.class)));
+        return runs.stream()
+                .map(one -> new ActiveRun(
+                        one.run(),
+                        Objects.requireNonNull(messages.get(one.message())).message(),
+                        steps.getOrDefault(one.run().id(), List.of())))
+                .toList();
+    }
+
+    // The state is a literal, so that the partial index is known to apply.
+    static Sql matching(@Nullable RunState state, @Nullable String rule) {
+        return Sql.of(
+                " FROM {schema}.run WHERE " + (state == null ? "TRUE" : "state = '" + state + "'"),
+                Sql.and("rule = ", rule));
+    }
+
+    static void scan(Session session, Sql matching, ListRows.Mark before, Sink<ListRows.Mark, RunRecord> sink)
+            throws SQLException {
+        long position = before.position();
+        for (int left = sink.most(); left > 0; ) {
+            int limit = Math.min(left, sink.room());
+            var found = session.query(
+                    Sql.of(
+                            "SELECT position, body, result",
+                            matching,
+                            " AND position < ",
+                            Sql.value(position),
+                            " ORDER BY position DESC LIMIT ",
+                            Sql.value(limit)),
+                    row -> Map.entry(new ListRows.Mark(row.getLong(1), 0), Bodies.run(row, 2)));
+            if (!found.stream().allMatch(one -> sink.add(one.getKey(), one.getValue())) || found.size() < limit) {
+                return;
+            }
+            left -= limit;
+            position = found.getLast().getKey().position();
+        }
+    }
+}
