@@ -7,6 +7,7 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimePart;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -35,13 +36,32 @@ final class MailMessage extends MimeMessage {
             message.setHeader("List-Unsubscribe", "<" + delivery.unsubscribe() + ">");
             message.setHeader("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
         }
-        if (delivery.html() == null) {
-            message.setText(delivery.body(), UTF_8);
+        var attachments = Attachment.of(delivery.attachments());
+        if (attachments.isEmpty()) {
+            write(delivery, message);
         } else {
-            message.setContent(new MimeMultipart("alternative", text(delivery.body()), html(delivery.html())));
+            message.setContent(mixed(delivery, attachments));
         }
         message.saveChanges();
         return message;
+    }
+
+    private static MimeMultipart mixed(Delivery delivery, List<Attachment> attachments) throws MessagingException {
+        var body = new MimeBodyPart();
+        write(delivery, body);
+        var parts = new MimeMultipart("mixed", body);
+        for (var attachment : attachments) {
+            parts.addBodyPart(attachment.part());
+        }
+        return parts;
+    }
+
+    private static void write(Delivery delivery, MimePart part) throws MessagingException {
+        if (delivery.html() == null) {
+            part.setText(delivery.body(), UTF_8);
+        } else {
+            part.setContent(new MimeMultipart("alternative", text(delivery.body()), html(delivery.html())));
+        }
     }
 
     private static MimeBodyPart text(String body) throws MessagingException {

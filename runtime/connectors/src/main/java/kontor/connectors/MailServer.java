@@ -68,6 +68,11 @@ final class MailServer {
             return deliver(delivery, recipients);
         } catch (MessagingException e) {
             return answerTo(e, began);
+        } catch (KontorException e) {
+            // An attachment cannot be read, which says nothing about the server.
+            return Code.fateOf(e.code()) == Code.Fate.ANSWER
+                    ? Handed.refused(e.toString())
+                    : Handed.later(e.toString());
         }
     }
 

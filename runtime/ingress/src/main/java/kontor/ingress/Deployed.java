@@ -2,6 +2,8 @@ package kontor.ingress;
 
 import java.util.List;
 import java.util.function.Function;
+import kontor.kernel.file.NoFiles;
+import kontor.kernel.file.ServedFiles;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
@@ -15,12 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param does returns the effects of a rule's code, for the console's diagram
  * @param inventory the store with its releases; null if releases are not stored
  * @param webhooks the node's webhooks
+ * @param files the node's files
  */
 public record Deployed(
         Model model,
         Function<RuleModel, List<Does>> does,
         @Nullable Inventory inventory,
-        Webhooks webhooks) {
+        Webhooks webhooks,
+        ServedFiles files) {
+    /** Creates one without files. */
+    public Deployed(
+            Model model, Function<RuleModel, List<Does>> does, @Nullable Inventory inventory, Webhooks webhooks) {
+        this(model, does, inventory, webhooks, NoFiles.GIVEN);
+    }
+
     /** Creates one without webhooks. */
     public Deployed(Model model, Function<RuleModel, List<Does>> does, @Nullable Inventory inventory) {
         this(model, does, inventory, Webhooks.NONE);
@@ -28,6 +38,11 @@ public record Deployed(
 
     /** Returns a copy with these webhooks. */
     public Deployed with(Webhooks other) {
-        return new Deployed(model, does, inventory, other);
+        return new Deployed(model, does, inventory, other, files);
+    }
+
+    /** Returns a copy with these files. */
+    public Deployed withFiles(ServedFiles other) {
+        return new Deployed(model, does, inventory, webhooks, other);
     }
 }

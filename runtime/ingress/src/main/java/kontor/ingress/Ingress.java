@@ -25,6 +25,7 @@ import kontor.ingress.routes.IdGenerator;
 import kontor.ingress.routes.Submitter;
 import kontor.ingress.routes.entities.DbRoutes;
 import kontor.ingress.routes.entities.EntityVersions;
+import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
 import kontor.ingress.routes.entities.SearchRoutes;
@@ -127,7 +128,8 @@ public final class Ingress implements AutoCloseable {
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
-                    new ApiContext(settings, deployed.model(), gateway, forPeople, clock, submitter, ids),
+                    new ApiContext(
+                            settings, deployed.model(), gateway, forPeople, clock, submitter, ids, deployed.files()),
                     rateLimiter,
                     embedder,
                     deployed));
@@ -253,6 +255,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new VerifyRoutes(context).routes());
         routes.addAll(new VerbRoutes(context).routes());
         routes.addAll(writes.forgetRoutes());
+        routes.addAll(new FileRoutes(context).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());
         routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(

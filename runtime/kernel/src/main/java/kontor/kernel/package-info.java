@@ -9,7 +9,7 @@
  *   <li>Helpers: {@link kontor.kernel.text}, {@link kontor.kernel.schedule}, {@link kontor.kernel.rate}.
  *   <li>A business and its messages: {@link kontor.kernel.model}, {@link kontor.kernel.message}.
  *   <li>The surroundings of its code: {@link kontor.kernel.guard}, {@link kontor.kernel.provision},
- *       {@link kontor.kernel.sql}.
+ *       {@link kontor.kernel.sql}, {@link kontor.kernel.file}.
  *   <li>Single mechanisms: {@link kontor.kernel.flow}, {@link kontor.kernel.entity}, {@link kontor.kernel.where},
  *       {@link kontor.kernel.personal}, {@link kontor.kernel.webhook}.
  *   <li>The outside world: {@link kontor.kernel.port}, and the rules that call it, {@link kontor.kernel.builtin}.

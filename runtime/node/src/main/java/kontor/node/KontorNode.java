@@ -59,6 +59,7 @@ public final class KontorNode implements AutoCloseable {
     private final NodeWebhooks webhooks;
     private final StoredPause pause;
     private final NodePresence presence;
+    private final NodeFiles files;
     private boolean closed;
 
     private KontorNode(
@@ -72,7 +73,9 @@ public final class KontorNode implements AutoCloseable {
             Spans spans,
             NodePresence presence,
             Keys keys,
-            StoredPause pause) {
+            StoredPause pause,
+            NodeFiles files) {
+        this.files = files;
         this.pause = pause;
         this.keys = keys;
         this.webhooks = webhooks;
@@ -85,6 +88,7 @@ public final class KontorNode implements AutoCloseable {
         this.vendors = vendors;
         this.ingress = ingress;
         this.housekeeping = housekeeping(config, store, pause);
+        files.start(ingress.url(), () -> pause.state().paused());
     }
 
     /**
@@ -120,7 +124,8 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
-        var store = OpenStore.ofNode(config, meters);
+        var files = new NodeFiles(config);
+        var store = OpenStore.ofNode(config, meters, files);
         var opened = new ArrayDeque<Runnable>(List.of(store::close));
         try {
             var presence = NodePresence.announce(store);
@@ -130,7 +135,8 @@ public final class KontorNode implements AutoCloseable {
             var embedder = new MiniLm();
             var vendors = Vendors.open(config);
             opened.push(vendors::close);
-            var deployments = new Deployments(config, store, candidate, new NodeDatabases(config, store, meters)::open);
+            var deployments = new Deployments(
+                    config, store, candidate, new NodeDatabases(config, store, meters)::open, files.open(store));
             opened.push(deployments::close);
             Logs.strike(deployments.provisions().secrets());
             var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
@@ -139,7 +145,7 @@ public final class KontorNode implements AutoCloseable {
             opened.push(pause::close);
             var pekko = PekkoNode.start(
                     deployments.live(),
-                    store,
+                    files.watching(store, deployments.live()::get),
                     connectors(config, deployments, embedder, vendors, webhooks),
                     config.node(),
                     cluster,
@@ -165,7 +171,8 @@ public final class KontorNode implements AutoCloseable {
                     spans,
                     presence,
                     cluster == null ? keys : keys.follow(),
-                    pause);
+                    pause,
+                    files);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
@@ -300,6 +307,7 @@ public final class KontorNode implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         housekeeping.shutdownNow();
+        files.close();
         pekko.close();
         webhooks.close();
         deployments.close();

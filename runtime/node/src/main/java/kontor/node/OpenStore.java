@@ -28,13 +28,18 @@ public final class OpenStore {
     }
 
     /** Opens the store of a node without nouns, with its persons' keys, which are mirrored if it has a backup. */
-    static PersonalStore ofNode(NodeConfig config, Meters meters) {
+    static PersonalStore ofNode(NodeConfig config, Meters meters, NodeFiles files) {
         var site = config.site();
         if (site.backup() == null) {
-            return PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(withoutNouns(config, meters))), config.personalKeys());
+            return PersonalStore.ofNode(
+                    WatchedWrites.ofNode(unmarked(withoutNouns(config, meters))), config.personalKeys());
         }
         var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
-        var rows = config.store().open(site.beforeShipping(mirror::flush), List.of(), meters);
+        Runnable flush = () -> {
+            files.flush();
+            mirror.flush();
+        };
+        var rows = config.store().open(site.beforeShipping(flush), List.of(), meters);
         var store = PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(rows)), config.personalKeys(), mirror);
         if (config.cluster() != null) {
             mirror.keepUp();

@@ -28,7 +28,9 @@ public record RawBody(Encoding encoding, String content) {
         /** Base64, for bytes that are not valid UTF-8. */
         BASE64,
         /** Gzip and then Base64, for a body that would otherwise not fit in its message. */
-        GZIP
+        GZIP,
+        /** The content is the id of a {@link StoredFile}, for a body that is larger than a message may be. */
+        FILE
     }
 
     /** Wraps the bytes as text if they are valid UTF-8, and in Base64 otherwise. */
@@ -58,7 +60,13 @@ public record RawBody(Encoding encoding, String content) {
             case TEXT -> content.getBytes(StandardCharsets.UTF_8);
             case BASE64 -> Base64.getDecoder().decode(content);
             case GZIP -> unpacked(Base64.getDecoder().decode(content));
+            case FILE -> StoredFile.withId(content).bytes();
         };
+    }
+
+    /** Returns the bytes as a file: the one in which they have arrived, or else a new one with this name and type. */
+    public StoredFile file(String name, String type) {
+        return encoding == Encoding.FILE ? StoredFile.withId(content) : StoredFile.create(name, type, bytes());
     }
 
     /** Returns the bytes, decoded as UTF-8. */

@@ -5,6 +5,7 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -32,7 +33,7 @@ public final class Call {
     /** The source of the body's bytes. */
     @FunctionalInterface
     public interface Body {
-        /** Reads the body from its start, up to this many bytes. */
+        /** Reads on, up to this many bytes; fewer only at the body's end. */
         byte[] read(int maxBytes) throws IOException;
     }
 
@@ -220,6 +221,24 @@ public final class Call {
         } catch (IOException e) {
             throw new KontorException(Code.MALFORMED_REQUEST, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Returns the body as it arrives, of any size. The stream fails if the client stops before its end. */
+    public InputStream stream() {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                var one = body.read(1);
+                return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                var bytes = body.read(length);
+                System.arraycopy(bytes, 0, into, offset, bytes.length);
+                return bytes.length == 0 && length > 0 ? -1 : bytes.length;
+            }
+        };
     }
 
     /** Returns the body as JSON. Refused if it is too large, malformed, or of another media type (KON-1415). */

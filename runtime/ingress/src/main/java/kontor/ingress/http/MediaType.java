@@ -50,12 +50,16 @@ public record MediaType(String type, String charset) {
 
     /** Whether both the type and the bytes indicate a binary body. */
     public boolean isBinary(byte[] body) {
-        var text = isJson()
+        return !isText() && RawBody.of(body).encoding() != RawBody.Encoding.TEXT;
+    }
+
+    /** Whether the type alone says that the body is text. */
+    public boolean isText() {
+        return isJson()
                 || !charset.equals("utf-8")
                 || type.startsWith("text/")
                 || type.endsWith("xml")
                 || type.endsWith("urlencoded");
-        return !text && RawBody.of(body).encoding() != RawBody.Encoding.TEXT;
     }
 
     /** Refuses (KON-1415) any type other than JSON. */

@@ -43,6 +43,8 @@ public record Parameter(String in, String schema, String description) {
                     "retry:newest",
                     new Parameter(
                             "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
+            Map.entry("file:name", new Parameter("query", "string", "The file's name")),
+            Map.entry("seconds", new Parameter("query", "integer", "How long the link is valid; an hour by default")),
             Map.entry("traceparent", new Parameter("header", "string", "The caller's W3C trace context")),
             Map.entry(
                     "Idempotency-Key",

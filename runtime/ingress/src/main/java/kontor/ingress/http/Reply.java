@@ -83,6 +83,13 @@ public record Reply(int status, List<Field> headers, Content content) {
         return new Reply(other, kept, empty(other).content());
     }
 
+    /** Returns a copy in which a header has only this value. */
+    public Reply replacing(HeaderName name, String value) {
+        var others =
+                headers.stream().filter(field -> !field.name().equals(name)).toList();
+        return new Reply(status, others, content).with(name, value);
+    }
+
     /** Returns a copy with one more header. */
     public Reply with(HeaderName name, String value) {
         var more = new ArrayList<>(headers);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import kontor.ingress.bodies.FileBodies;
 import kontor.ingress.bodies.MessageBodies.Done;
 import kontor.ingress.bodies.ModelBodies.CloudEvent;
 import kontor.ingress.bodies.ModelBodies.Event;
@@ -134,8 +135,8 @@ final class OpenApi {
 
     private static ObjectNode body(Class<?> type, String noun) {
         var body = Json.object().put("required", true);
-        var content = body.putObject("content");
-        content.set(Reply.JSON, schema(type, noun));
+        var content = content(type, noun);
+        body.set("content", content);
         if (type == Event.class) {
             content.set(MediaType.STRUCTURED, schema(CloudEvent.class, noun));
             content.set(MediaType.BATCH, Json.object().set("schema", Schemas.ref(OpenApiSchemas.BATCH)));
@@ -147,7 +148,7 @@ final class OpenApi {
         var responses = Json.object();
         var success = responses.putObject(Integer.toString(doc.status())).put("description", doc.summary());
         if (doc.response() != null) {
-            success.putObject("content").set(Reply.JSON, schema(doc.response(), noun));
+            success.set("content", content(doc.response(), noun));
         }
         if (doc.parameters().contains("Prefer") && doc.status() == 202) {
             responses
@@ -162,6 +163,16 @@ final class OpenApi {
                 .putObject("content")
                 .set(Problems.TYPE, schema(Problems.Body.class, noun));
         return responses;
+    }
+
+    private static ObjectNode content(Class<?> type, String noun) {
+        return type == FileBodies.Bytes.class
+                ? Json.object()
+                        .set(
+                                "application/octet-stream",
+                                Json.object()
+                                        .set("schema", Schemas.typed("string").put("format", "binary")))
+                : Json.object().set(Reply.JSON, schema(type, noun));
     }
 
     private static ObjectNode schema(Class<?> type, String noun) {

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import kontor.ingress.IngressSettings;
 import kontor.ingress.http.Call;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.file.ServedFiles;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.model.Model;
@@ -26,6 +27,7 @@ import kontor.sdk.spi.Code;
  * @param clock the node's clock
  * @param submitter passes messages to the gateway
  * @param ids generates missing ids
+ * @param files the files of the businesses
  */
 public record ApiContext(
         IngressSettings settings,
@@ -34,7 +36,8 @@ public record ApiContext(
         Queries store,
         InstantSource clock,
         Submitter submitter,
-        IdGenerator ids) {
+        IdGenerator ids,
+        ServedFiles files) {
     /** Returns a noun by its name. Refused (KON-1404) with the closest names if there is none. */
     public NounModel noun(String name) {
         var noun = model.noun(name);

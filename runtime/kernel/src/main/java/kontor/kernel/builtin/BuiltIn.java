@@ -112,7 +112,8 @@ public final class BuiltIn implements Business {
                         0,
                         null,
                         Run.current().message(),
-                        wanted instanceof Email.Mail mail ? mail.unsubscribe() : null));
+                        wanted instanceof Email.Mail mail ? mail.unsubscribe() : null,
+                        wanted instanceof Email.Mail mail ? mail.attachments() : null));
     }
 
     /** {@code $.Delivery}. */

@@ -3,8 +3,12 @@ package kontor.kernel.model;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.List;
+import kontor.sdk.StoredFile;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
+import kontor.sdk.builtin.Delivery;
+import kontor.sdk.builtin.Email;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +45,18 @@ final class AddedComponents {
         String carrier();
     }
 
+    private interface Attachments {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        List<StoredFile> attachments();
+    }
+
     static JsonMapper.Builder omitWhenNull(JsonMapper.Builder mapper) {
         return mapper.addMixIn(StripeApi.NewTransfer.class, Transfer.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)
-                .addMixIn(ShippoApi.NewReturn.class, Return.class);
+                .addMixIn(ShippoApi.NewReturn.class, Return.class)
+                .addMixIn(Email.Mail.class, Attachments.class)
+                .addMixIn(Delivery.class, Attachments.class);
     }
 }

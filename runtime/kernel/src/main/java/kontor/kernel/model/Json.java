@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.introspect.AccessorNamingStrategy;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
@@ -27,6 +28,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -34,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import kontor.kernel.message.Refusal;
 import kontor.sdk.KontorException;
 import kontor.sdk.Ref;
+import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -232,6 +235,8 @@ public final class Json {
                         out.writeString(value.id());
                     }
                 })
+                .addSerializer(StoredFile.class, ToStringSerializer.instance)
+                .addDeserializer(StoredFile.class, new FileDeserializer())
                 .setDeserializerModifier(new EnumsInLowerCase())
                 .addDeserializer(Ref.class, new RefDeserializer(null));
     }
@@ -244,6 +249,19 @@ public final class Json {
     /** Returns an enum constant's wire name: {@code PAST_DUE} gives {@code past_due}. */
     public static String wireName(Enum<?> constant) {
         return EnumsInLowerCase.wireName(constant);
+    }
+
+    private static final class FileDeserializer extends FromStringDeserializer<StoredFile> {
+        private static final long serialVersionUID = 1L;
+
+        FileDeserializer() {
+            super(StoredFile.class);
+        }
+
+        @Override
+        protected StoredFile _deserialize(String id, DeserializationContext context) {
+            return StoredFile.withId(id);
+        }
     }
 
     private static final class RefDeserializer extends StdDeserializer<Ref<?>>

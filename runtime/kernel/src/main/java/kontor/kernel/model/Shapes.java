@@ -33,6 +33,7 @@ import kontor.sdk.Noun;
 import kontor.sdk.Ref;
 import kontor.sdk.Searchable;
 import kontor.sdk.Secret;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Unique;
 import kontor.sdk.Verb;
 import kontor.sdk.Was;
@@ -188,7 +189,11 @@ public final class Shapes {
     }
 
     private static Shape ofClass(Class<?> type, Set<Class<?>> above) {
-        if (type == String.class || type == Ref.class || type == Character.class || type == char.class) {
+        if (type == String.class
+                || type == Ref.class
+                || type == StoredFile.class
+                || type == Character.class
+                || type == char.class) {
             return new Shape.Text();
         }
         if (type == boolean.class || type == Boolean.class) {
@@ -242,6 +247,9 @@ public final class Shapes {
 
         private @Nullable Form of(JavaType type) {
             var raw = type.getRawClass();
+            if (raw == StoredFile.class) {
+                return new FileForm();
+            }
             if (raw == Object.class || raw == Ref.class || raw.isEnum() || ForeignCode.isTree(raw)) {
                 return null;
             }

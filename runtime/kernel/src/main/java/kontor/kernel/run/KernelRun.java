@@ -24,6 +24,8 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -44,6 +46,7 @@ import kontor.sdk.Receipt;
 import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.FileAccess;
 import kontor.sdk.spi.Run;
 import kontor.sdk.spi.SqlStep;
 import kontor.sdk.spi.StepPolicy;
@@ -395,6 +398,11 @@ public final class KernelRun implements Run {
         return value(own.setting(name, type), type);
     }
 
+    @Override
+    public FileAccess fileAccess() {
+        return new FileSteps(host, steps);
+    }
+
     // --- models, aggregates, rates
 
     @Override
@@ -446,12 +454,18 @@ public final class KernelRun implements Run {
 
     @Override
     public <T> T read(@Nullable Object json, Class<T> type) {
-        return Values.read(Json.of(json), type);
+        var given = Json.of(json);
+        var value = Values.read(given, type);
+        new FileSteps(host, steps).requireAll(Shapes.of(type), given);
+        return value;
     }
 
     @Override
     public <T> List<T> readAll(@Nullable Object json, Class<T> element) {
-        return Values.readAll(Json.of(json), element);
+        var given = Json.of(json);
+        var values = Values.readAll(given, element);
+        new FileSteps(host, steps).requireAll(new Shape.ListOf(Shapes.of(element)), given);
+        return values;
     }
 
     @Override

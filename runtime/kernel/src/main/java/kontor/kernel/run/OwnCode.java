@@ -17,6 +17,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Refusal;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.FileAccess;
 import kontor.sdk.spi.InsideStep;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class OwnCode extends InsideStep {
     private final Secrets secrets;
     private final Set<String> secretsRead = ConcurrentHashMap.newKeySet();
     private final Resources.Lease resources;
+    private final FileAccess files;
     private final Instant began;
     private final AtomicBoolean doubt = new AtomicBoolean();
     private Consumer<Runnable> stopper = Runnable::run;
@@ -47,14 +49,13 @@ public final class OwnCode extends InsideStep {
             Model code,
             String key,
             @Nullable Duration timeout,
-            Settings settings,
-            Secrets secrets,
-            Resources resources,
+            Provisions given,
             Instant began) {
         this.began = began;
-        this.settings = settings;
-        this.secrets = secrets;
-        this.resources = resources.lease(code);
+        this.settings = given.settings();
+        this.secrets = given.secrets();
+        this.resources = given.resources().lease(code);
+        this.files = new FilesOfStep(given.files(), key);
         this.step = step;
         this.work = work;
         this.run = run;
@@ -165,6 +166,11 @@ public final class OwnCode extends InsideStep {
     @Override
     public <T> T resource(Object key, Opener<T> opener) {
         return resources.get(key, opener);
+    }
+
+    @Override
+    public FileAccess fileAccess() {
+        return files;
     }
 
     /** Executes the body on the calling thread, which must have no run. Throws nothing. */

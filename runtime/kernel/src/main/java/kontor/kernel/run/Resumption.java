@@ -17,11 +17,15 @@ import kontor.sdk.spi.Code;
  */
 public final class Resumption implements Trial {
     /**
-     * Earlier fingerprints of built-in rules that take the same steps as today's: those for charging, paying and
-     * refunding. No release retains built-in rules, so an upgrade would otherwise block their interrupted runs.
+     * Earlier fingerprints of built-in rules that take the same steps as today's: those for charging, paying,
+     * refunding, mails and Slack. No release retains built-in rules, so an upgrade would otherwise block their interrupted runs.
      */
     private static final Set<String> SAME_STEPS = Set.of(
-            "f96a1f1fb596368bad21f96495c39fe6", "7b8acfccb248541eca1119076df959b2", "c75bd2b4967b7906ea7076931d4a3940");
+            "f96a1f1fb596368bad21f96495c39fe6",
+            "7b8acfccb248541eca1119076df959b2",
+            "c75bd2b4967b7906ea7076931d4a3940",
+            "d4b8bee7a3e081243f762c6254b09123",
+            "24ca484987c41f92893d3719e6d19042");
 
     private final Ticket ticket;
     private final RunHost host;

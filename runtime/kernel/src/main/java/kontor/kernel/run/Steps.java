@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.file.FileStore;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -416,7 +417,9 @@ final class Steps {
     private Outcome called(
             int step, String connector, String operation, JsonNode request, CallAttempts.@Nullable Begun attempt) {
         var key = key(step, connector + "." + operation);
-        Callable<JsonNode> call = () -> host.connector(connector, operation, request, key);
+        Callable<JsonNode> call =
+                () -> ScopedValue.where(FileStore.CURRENT, host.provisions().files())
+                        .call(() -> host.connector(connector, operation, request, key));
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));
         } catch (KontorException e) {

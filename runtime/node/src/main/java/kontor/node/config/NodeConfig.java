@@ -231,6 +231,7 @@ public record NodeConfig(
                 source);
         // Refuses invalid entries at the start.
         var _ = config.provisions();
+        var _ = FilesSection.read(config, () -> "");
         return config;
     }
 

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import kontor.connectors.Renderer;
 import kontor.connectors.Templates;
 import kontor.ingress.Deployed;
+import kontor.kernel.file.NoFiles;
+import kontor.kernel.file.ServedFiles;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.release.Catalog;
@@ -46,6 +48,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final ReleaseLoader loader;
     private final LiveModel live;
     private final Provisions provisions;
+    private final ServedFiles files;
     private final ChangeReport firstReport;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
@@ -62,10 +65,21 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     /** Deploys a node's first release, with data sources that keep their passwords among the node's secrets. */
     public Deployments(NodeConfig config, JournalStore store, Candidate first, Function<Secrets, Databases> databases) {
+        this(config, store, first, databases, NoFiles.GIVEN);
+    }
+
+    /** Deploys a node's first release, with data sources and files. */
+    public Deployments(
+            NodeConfig config,
+            JournalStore store,
+            Candidate first,
+            Function<Secrets, Databases> databases,
+            ServedFiles files) {
+        this.files = files;
         this.config = config;
         this.store = store;
         var opened = config.provisions().open();
-        this.provisions = opened.with(databases.apply(opened.secrets()));
+        this.provisions = opened.with(databases.apply(opened.secrets())).withFiles(files);
         this.releases = new ReleaseStore(store.plain());
         this.inventory =
                 new StoreInventory(store, releases, true, config.provisions().names());
@@ -113,7 +127,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     /** Returns the current release in the form that the HTTP server needs. */
     public synchronized Deployed deployed() {
-        return new Deployed(live.get(), running.release().code::does, inventory);
+        return new Deployed(live.get(), running.release().code::does, inventory).withFiles(files);
     }
 
     /** Notifies a listener of each release after the one that it knows. */

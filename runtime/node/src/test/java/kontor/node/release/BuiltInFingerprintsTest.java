@@ -36,10 +36,10 @@ class BuiltInFingerprintsTest {
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
-                            BuiltIn.Mail.send d4b8bee7a3e081243f762c6254b09123
+                            BuiltIn.Mail.send b771dd406c6e17f475fb1a75f8969428
                             BuiltIn.Notes.event 0797da3823b885ecff50229a1d6737ef
                             BuiltIn.Notes.usage d468da8df48e26583e6ff704b45a6c0a
-                            BuiltIn.Slack.post 24ca484987c41f92893d3719e6d19042
+                            BuiltIn.Slack.post aa29e0a9eb884f234406621bf4186fbb
                             BuiltIn.Tasks.complete 3f5fc3871b6a806da8b5a9ac2976bb0e
                             BuiltIn.Webhooks.deliver 14ac2c659ca674e911d4b70c5f424204
                             BuiltIn.Webhooks.forward 1

@@ -3,11 +3,14 @@ package kontor.sdk.builtin;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import kontor.sdk.Allowance;
+import kontor.sdk.KontorException;
 import kontor.sdk.Noun;
 import kontor.sdk.RawBody;
 import kontor.sdk.Secret;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A business's own API: {@code ANY /api/{path}} becomes {@code $.API.called}. */
@@ -55,6 +58,18 @@ public interface API {
         public byte[] bytes() {
             return raw == null ? new byte[0] : raw.bytes();
         }
+
+        /** Returns the body as a file, with the request's type and the name in its parameter {@code name}. Refused if {@link #raw} is null. */
+        public StoredFile file() {
+            if (raw == null) {
+                throw new KontorException(
+                        Code.FILE_NOT_USABLE,
+                        "the request has no file; send its bytes as the body, with their Content-Type");
+            }
+            return raw.file(
+                    query == null ? "" : query.getOrDefault("name", ""),
+                    headers == null ? "" : headers.getOrDefault("content-type", ""));
+        }
     }
 
     /**
@@ -62,12 +77,22 @@ public interface API {
      *
      * @param status the HTTP status
      * @param headers the response headers
-     * @param body the response body
+     * @param body the response body: a text, a {@link StoredFile}, a {@code byte[]}, or anything else as JSON
      */
     record Response(
             int status,
             @Nullable Map<String, String> headers,
             @Nullable Object body) {
+        /** Tells the node that the body, which is a text in JSON, stands for a {@code file} or for {@code bytes}. It is not sent. */
+        public static final String BODY_HEADER = "Kontor-Body";
+
+        public Response {
+            if (body instanceof StoredFile || body instanceof byte[]) {
+                headers = new LinkedHashMap<>(headers == null ? Map.of() : headers);
+                headers.put(BODY_HEADER, body instanceof StoredFile ? "file" : "bytes");
+            }
+        }
+
         /** Returns a 200 response with a body. */
         public static Response ok(@Nullable Object body) {
             return new Response(200, null, body);

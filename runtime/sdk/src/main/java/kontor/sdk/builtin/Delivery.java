@@ -1,7 +1,9 @@
 package kontor.sdk.builtin;
 
+import java.util.List;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the server's last error, if an attempt failed
  * @param cause the id of the message that requested the delivery
  * @param unsubscribe the URL for one-click unsubscription; null if the mail has none
+ * @param attachments the files of a mail; null if it has none
  */
 @Noun
 public record Delivery(
@@ -34,7 +37,25 @@ public record Delivery(
         int attempts,
         @Nullable String error,
         @Nullable String cause,
-        @Nullable String unsubscribe) {
+        @Nullable String unsubscribe,
+        @Nullable List<StoredFile> attachments) {
+    /** Creates a delivery without attachments. */
+    public Delivery(
+            String id,
+            String channel,
+            String to,
+            @Nullable String template,
+            @Nullable String subject,
+            String body,
+            @Nullable String html,
+            State state,
+            int attempts,
+            @Nullable String error,
+            @Nullable String cause,
+            @Nullable String unsubscribe) {
+        this(id, channel, to, template, subject, body, html, state, attempts, error, cause, unsubscribe, null);
+    }
+
     /** Creates a delivery without an unsubscribe URL. */
     public Delivery(
             String id,

@@ -1,9 +1,12 @@
 package kontor.sdk.builtin;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import kontor.sdk.Audience;
 import kontor.sdk.Noun;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ public interface Email {
      * @param subject the subject line
      * @param body the text
      * @param data the values that the template can use, by name
+     * @param attachments the files that go with it
      */
     @Verb(value = "send", action = true)
     record Mail(
@@ -27,8 +31,20 @@ public interface Email {
             @Nullable String template,
             @Nullable String subject,
             @Nullable String body,
-            @Nullable Map<String, Object> data) {
+            @Nullable Map<String, Object> data,
+            @Nullable List<StoredFile> attachments) {
         private static final String LIST_UNSUBSCRIBE = "listUnsubscribe";
+
+        /** Creates a mail without attachments. */
+        public Mail(
+                @Nullable String to,
+                Audience.@Nullable Query audience,
+                @Nullable String template,
+                @Nullable String subject,
+                @Nullable String body,
+                @Nullable Map<String, Object> data) {
+            this(to, audience, template, subject, body, data, null);
+        }
 
         /**
          * Returns a mail from a template. The template sees each record under its class name with a lower-case first
@@ -57,7 +73,7 @@ public interface Email {
 
         /** Returns a copy that goes to this one address instead. */
         public Mail to(String address) {
-            return new Mail(address, null, template, subject, body, data);
+            return new Mail(address, null, template, subject, body, data, attachments);
         }
 
         /** Returns a copy with one more value for the template. */
@@ -67,7 +83,14 @@ public interface Email {
                 more.putAll(data);
             }
             more.put(name, value);
-            return new Mail(to, audience, template, subject, body, more);
+            return new Mail(to, audience, template, subject, body, more, attachments);
+        }
+
+        /** Returns a copy with one more attachment, which has the file's name and type. */
+        public Mail attach(StoredFile file) {
+            var more = new ArrayList<>(attachments == null ? List.<StoredFile>of() : attachments);
+            more.add(file);
+            return new Mail(to, audience, template, subject, body, data, List.copyOf(more));
         }
 
         /**

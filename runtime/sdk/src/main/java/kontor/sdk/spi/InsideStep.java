@@ -43,6 +43,11 @@ public abstract class InsideStep {
     /** Returns the resource that the running release has under a key, and opens it at its first use. */
     public abstract <T> T resource(Object key, Opener<T> opener);
 
+    /** Returns the files. */
+    public FileAccess fileAccess() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no files");
+    }
+
     /** Returns the id of the step's run. */
     public abstract String run();
 

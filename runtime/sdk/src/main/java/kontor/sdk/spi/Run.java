@@ -170,6 +170,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " has no settings");
     }
 
+    /** Returns the files, whose methods are recorded steps. */
+    default FileAccess fileAccess() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no files");
+    }
+
     // --- language models and semantic search
 
     /** Asks a model for a value of the type: a record, or {@code String} for plain text. */

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.file.FileIds;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -96,6 +98,13 @@ final class EntitySealer {
         return unlessBlank(keysOf(List.of(person)), value);
     }
 
+    /** Encrypts a declared value. Those of its record's files that it holds are forgotten with it. */
+    JsonNode sealDeclared(String person, JsonNode value, Supplier<Collection<String>> files) {
+        var names = keysFor(person, value);
+        PersonalFiles.link(seals.keys(), names, value, files);
+        return seals.seal(names, value);
+    }
+
     private Set<String> unlessBlank(Set<String> names, JsonNode value) {
         return Erasure.isBlank(value) && areErased(names) ? Set.of() : names;
     }
@@ -145,8 +154,12 @@ final class EntitySealer {
         }
         var sealed = layout.map(
                 state,
-                (person, value) -> seals.seal(
-                        PersonalData.holdsCopies(noun) ? unlessBlank(copied, value) : keysFor(person, value), value));
+                (person, value) -> PersonalData.holdsCopies(noun)
+                        ? seals.seal(unlessBlank(copied, value), value)
+                        : sealDeclared(
+                                person,
+                                value,
+                                () -> FileIds.declared(noun.shape(), state).values()));
         ObjectNode change = Json.object()
                 .setAll(Translation.members(noun.shape(), plain.event().change()));
         var stored = before.exists() && before.state() != null ? before.state() : Json.object();

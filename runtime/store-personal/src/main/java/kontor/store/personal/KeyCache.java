@@ -45,6 +45,9 @@ final class KeyCache implements AutoCloseable {
     /** Keys that the registry lists as destroyed, and which this node has not checked yet. */
     private final Queue<String> unfinished = new ConcurrentLinkedQueue<>();
 
+    /** Destroyed keys that may be those of files, whose content is still to be deleted. */
+    private final Queue<String> unreported = new ConcurrentLinkedQueue<>();
+
     private final AtomicLong erasures = new AtomicLong();
     private final Map<String, Aead> cache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -77,11 +80,18 @@ final class KeyCache implements AutoCloseable {
         forgotten.add(name);
         cache.remove(name);
         unfinished.add(name);
+        unreported.add(name);
         erasures.incrementAndGet();
     }
 
     PersonalSettings settings() {
         return settings;
+    }
+
+    /** Returns each destroyed key once, and null when there is no other. */
+    @Nullable
+    String nextForgotten() {
+        return unreported.poll();
     }
 
     PersonalRegistry registry() {

@@ -40,6 +40,7 @@ import kontor.sdk.builtin.WebhookDelivery;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
+import kontor.store.content.FileKeys;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +96,11 @@ public final class PersonalStore extends ForwardingStore {
     public @Nullable Path keyFolder() {
         var address = keyAddress();
         return address == null || encryption.keys().settings().keys() == null ? null : Path.of(address);
+    }
+
+    /** Returns the keys of the store's files. */
+    public FileKeys fileKeys() {
+        return new PersonalFiles(encryption);
     }
 
     /** Returns the underlying store. */

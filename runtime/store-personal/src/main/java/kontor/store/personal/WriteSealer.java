@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import kontor.kernel.Names;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.file.FileIds;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** Encrypts one write. It reads the store as the previous writes have left it. */
 final class WriteSealer {
     private final Seals seals;
+    private final Model model;
     private final PersonalData data;
     private final Store store;
     private final EntitySealer entities;
@@ -60,6 +64,7 @@ final class WriteSealer {
 
     WriteSealer(Seals seals, Model model, Store store, Map<String, RunSealer> runs) {
         this.seals = seals;
+        this.model = model;
         this.data = model.personal();
         this.store = store;
         this.entities = new EntitySealer(seals, model, store);
@@ -149,7 +154,7 @@ final class WriteSealer {
         if (page != null) {
             return page(message, page);
         }
-        var sealed = data.map(message, (person, value) -> seals.seal(entities.keysFor(person, value), value));
+        var sealed = data.map(message, (person, value) -> entities.sealDeclared(person, value, () -> filesOf(message)));
         var names = new TreeSet<>(seals.namesIn(sealed));
         var copied = entities.keysOf(PersonalData.copiedInto(message));
         if (!copied.isEmpty()) {
@@ -159,6 +164,13 @@ final class WriteSealer {
         var hash = message.hash();
         return message.as(message.type(), sealed)
                 .identifiedBy(hash.equals(Erasure.HASH) ? hash : seals.seal(names, hash));
+    }
+
+    // A write over HTTP may be refused, and then its files are not the person's.
+    private Collection<String> filesOf(Message message) {
+        return message.type().equals(Names.WRITE)
+                ? List.of()
+                : FileIds.declared(model, message).values();
     }
 
     private ObjectNode members(JsonNode payload, Set<String> names, @Nullable String subject) {

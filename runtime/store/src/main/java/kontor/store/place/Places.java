@@ -27,21 +27,30 @@ public final class Places {
 
     /** Returns the place at an address. */
     public static Place open(String address, StoreOptions source) {
+        return open(address, source, "backup");
+    }
+
+    /** Returns the place of the files at an address, with the keys of {@code files.s3}. */
+    public static Place ofFiles(String address, StoreOptions source) {
+        return open(address, source, "files");
+    }
+
+    private static Place open(String address, StoreOptions source, String section) {
         var text = address.strip();
         var s3 = S3.matcher(text);
         if (s3.matches()) {
             var path = Objects.requireNonNullElse(s3.group(2), "");
             if (path.isEmpty() || Names.isValid(path)) {
-                return S3Place.of(s3.group(1), path, S3Settings.read(source));
+                return S3Place.of(s3.group(1), path, S3Settings.read(source, section));
             }
         }
         if (text.isEmpty() || NO_FOLDER.matcher(text).lookingAt()) {
-            throw invalid(text);
+            throw invalid(text, section);
         }
         try {
             return folder(Path.of(text));
         } catch (InvalidPathException e) {
-            throw invalid(text);
+            throw invalid(text, section);
         }
     }
 
@@ -50,10 +59,11 @@ public final class Places {
         return new FolderPlace(folder);
     }
 
-    private static KontorException invalid(String address) {
+    private static KontorException invalid(String address, String section) {
         return new KontorException(
                 Code.INVALID_CONFIGURATION,
-                "the place of a backup is '" + withoutSecrets(address)
+                (section.equals("backup") ? "the place of a backup" : "kontor." + section + ".place") + " is '"
+                        + withoutSecrets(address)
                         + "'; expected the path of a folder, such as /backups/kontor, or s3://BUCKET/PATH with letters, digits, - and _");
     }
 

@@ -11,7 +11,7 @@ import kontor.store.spi.StoreOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of {@code backup.s3}. The variables of AWS fill those that are empty: they may be set for the business's own use.
+ * The keys of {@code backup.s3} or {@code files.s3}. The variables of AWS fill those that are empty: they may be set for the business's own use.
  *
  * @param endpoint null for Amazon's
  * @param pathStyle whether the bucket is named in the path of a request, and not in its host
@@ -39,24 +39,25 @@ record S3Settings(
         }
     }
 
-    static S3Settings read(StoreOptions source) {
-        var endpoint =
-                endpoint(first(source, source.text("backup.s3.endpoint"), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
-        var region = first(source, source.text("backup.s3.region"), "AWS_REGION", "AWS_DEFAULT_REGION");
-        var addressing = source.choice("backup.s3.addressing", Addressing.class);
-        var timeout = source.duration("backup.s3.timeout");
+    static S3Settings read(StoreOptions source, String section) {
+        var keys = section + ".s3.";
+        var endpoint = endpoint(
+                keys, first(source, source.text(keys + "endpoint"), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
+        var region = first(source, source.text(keys + "region"), "AWS_REGION", "AWS_DEFAULT_REGION");
+        var addressing = source.choice(keys + "addressing", Addressing.class);
+        var timeout = source.duration(keys + "timeout");
         if (timeout.toMillis() < 1 || timeout.toHours() > 0) {
             throw invalid(
-                    "backup.s3.timeout is " + timeout.toMillis() + " ms; expected more than 0 and less than an hour");
+                    keys + "timeout is " + timeout.toMillis() + " ms; expected more than 0 and less than an hour");
         }
         if (region != null && !region.matches("[a-zA-Z0-9-]+")) {
-            throw invalid("backup.s3.region or AWS_REGION is '" + region + "'; expected a name such as eu-central-1");
+            throw invalid(keys + "region or AWS_REGION is '" + region + "'; expected a name such as eu-central-1");
         }
         return new S3Settings(
                 endpoint,
                 Objects.requireNonNullElse(region, USUAL_REGION),
                 addressing == Addressing.AUTO ? endpoint != null : addressing == Addressing.PATH,
-                accessKey(source),
+                accessKey(source, keys),
                 timeout);
     }
 
@@ -70,7 +71,7 @@ record S3Settings(
                 : configured.strip();
     }
 
-    private static @Nullable URI endpoint(@Nullable String text) {
+    private static @Nullable URI endpoint(String keys, @Nullable String text) {
         if (text == null) {
             return null;
         }
@@ -82,28 +83,29 @@ record S3Settings(
         } catch (URISyntaxException e) {
             // Reported below.
         }
-        throw invalid("backup.s3.endpoint or AWS_ENDPOINT_URL is '" + Places.withoutSecrets(text)
+        throw invalid(keys + "endpoint or AWS_ENDPOINT_URL is '" + Places.withoutSecrets(text)
                 + "'; expected a URL without credentials, such as https://s3.example.com");
     }
 
-    private static @Nullable AccessKey accessKey(StoreOptions source) {
-        var id = source.text("backup.s3.access-key").strip();
-        var secret = source.secret("backup.s3.secret-key-file");
+    private static @Nullable AccessKey accessKey(StoreOptions source, String keys) {
+        var id = source.text(keys + "access-key").strip();
+        var secret = source.secret(keys + "secret-key-file");
         if (!id.isEmpty() || secret != null) {
             if (id.isEmpty() || secret == null) {
-                throw invalid("only one of backup.s3.access-key and backup.s3.secret-key-file is set; expected both");
+                throw invalid(
+                        "only one of " + keys + "access-key and " + keys + "secret-key-file is set; expected both");
             }
             return new AccessKey(id, secret, null);
         }
-        return source.flag("backup.s3.machine-role") ? null : accessKeyOfAws(source);
+        return source.flag(keys + "machine-role") ? null : accessKeyOfAws(source, keys);
     }
 
-    private static AccessKey accessKeyOfAws(StoreOptions source) {
+    private static AccessKey accessKeyOfAws(StoreOptions source, String keys) {
         var id = source.variable("AWS_ACCESS_KEY_ID");
         var secret = source.variable("AWS_SECRET_ACCESS_KEY");
         if (id == null || secret == null) {
-            throw invalid("a backup in S3 needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
-                    + " backup.s3.access-key and backup.s3.secret-key-file, or backup.s3.machine-role = true");
+            throw invalid("a place in S3 needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
+                    + " " + keys + "access-key and " + keys + "secret-key-file, or " + keys + "machine-role = true");
         }
         return new AccessKey(id, secret, source.variable("AWS_SESSION_TOKEN"));
     }

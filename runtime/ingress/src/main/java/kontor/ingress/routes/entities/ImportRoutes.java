@@ -21,6 +21,7 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.FileRights;
 import kontor.kernel.access.Requirements;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Admission;
@@ -74,7 +75,8 @@ public final class ImportRoutes {
         var body = call.json(context.settings().limits().batchBytes());
         var rows = rows(body);
         refuseUnknownOptions(body);
-        var source = new RowImporter.Source(name(body), call.by(), call.traceparent(), noRules);
+        var source = new RowImporter.Source(
+                name(body), call.by(), call.traceparent(), noRules, new FileRights(context, call));
         var dryRun =
                 dryRun(body) ? new DryRun(context, noun, guard, body.path("freed"), rule -> shown(call, rule)) : null;
         var outcomes = outcomes(new RowImporter(context, noun, source, dryRun), rows);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.FileRights;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
@@ -53,9 +54,10 @@ final class RowImporter {
      * @param by the caller's name; null if the caller is anonymous
      * @param traceparent the caller's trace context
      * @param noRules whether the writes start no rules
+     * @param files the files that the caller may name
      */
     record Source(
-            String name, @Nullable String by, @Nullable String traceparent, boolean noRules) {}
+            String name, @Nullable String by, @Nullable String traceparent, boolean noRules, FileRights files) {}
 
     /**
      * Returns the things that a row may compete for with others: its id, and the unique values that it has or wants.
@@ -97,7 +99,7 @@ final class RowImporter {
             if (wanted.isEmpty() && now.exists()) {
                 return RowOutcome.taken(id, RowOutcome.Kind.UNCHANGED, now.version(), null, List.of());
             }
-            var write = message(id, now, wanted);
+            var write = source.files.admit(message(id, now, wanted), "");
             try {
                 return change(write, now, wanted);
             } catch (KontorException refusal) {

@@ -14,6 +14,7 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.FileRights;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Outcome;
@@ -76,7 +77,8 @@ public final class VerbRoutes {
         }
         var inbound = context.inbound(
                 call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
-        return answer(context.submitter().submitAsPreferred(call, Admission.admit(context.model(), inbound)));
+        var message = new FileRights(context, call).admit(Admission.admit(context.model(), inbound), "");
+        return answer(context.submitter().submitAsPreferred(call, message));
     }
 
     private static Reply answer(Admitted admitted) {

@@ -21,6 +21,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.FileRights;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Admission;
@@ -188,7 +189,7 @@ public final class WriteRoutes {
         }
 
         Reply submit(Message write) {
-            var message = write.from(call.source(HttpWrite.SOURCE));
+            var message = new FileRights(context, call).admit(write.from(call.source(HttpWrite.SOURCE)), "");
             if (Preconditions.ifNoneMatch(call) && !call.method().equals("POST")) {
                 refuseIfExists();
             }

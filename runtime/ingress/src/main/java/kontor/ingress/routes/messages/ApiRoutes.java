@@ -38,7 +38,15 @@ public final class ApiRoutes {
 
     /** Response headers that only the server may set. */
     private static final Set<String> SERVER_HEADERS = Set.of(
-            "connection", "content-length", "transfer-encoding", "keep-alive", "upgrade", "trailer", "te", "date");
+            "connection",
+            "content-length",
+            "transfer-encoding",
+            "keep-alive",
+            "upgrade",
+            "trailer",
+            "te",
+            "date",
+            "kontor-body");
 
     private final ApiContext context;
     private final ApiCallers callers;
@@ -65,7 +73,7 @@ public final class ApiRoutes {
 
         var admitted = context.submitter().submitAndWait(call, message(call, caller));
         return switch (admitted.answer()) {
-            case Outcome.Done(var value) -> response(value);
+            case Outcome.Done(var value) -> response(call, value);
             case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
             case null -> unanswered(admitted);
         };
@@ -83,14 +91,7 @@ public final class ApiRoutes {
                 .put("path", path);
         data.set("query", Json.of(call.query().joined()));
         data.set("headers", headerFilter.apply(call.headers()));
-        var bytes = call.body(context.maxBodyBytes());
-        data.set("body", body(call, bytes));
-        if (bytes.length > 0 && !RawBodies.add(data, bytes) && data.get("body").isNull()) {
-            throw new KontorException(
-                    Code.BODY_TOO_LARGE,
-                    "the body has " + bytes.length + " bytes of binary data; in Base64 at most " + Admission.MAX_DATA
-                            + " are accepted");
-        }
+        addBody(call, caller, data);
         var key = call.idempotencyKey();
         var message = Admission.admit(
                 context.model(),
@@ -105,6 +106,21 @@ public final class ApiRoutes {
                         caller.account() == null ? null : "api:" + caller.account(),
                         call.traceparent()));
         return message.identifiedBy(content(data));
+    }
+
+    // A text that is too large is refused: as a file it would reach a rule that expects it as the body.
+    private void addBody(Call call, ApiCallers.Caller caller, ObjectNode data) {
+        int max = context.maxBodyBytes();
+        var isText = MediaType.of(call).isText();
+        var bytes = isText ? call.body(max) : ApiFiles.head(call, max);
+        data.set("body", bytes.length > max ? Json.of(null) : body(call, bytes));
+        var isInside = bytes.length == 0 || (bytes.length <= max && RawBodies.add(data, bytes));
+        if (!isInside && !isText) {
+            data.set(RawBodies.RAW, Json.of(ApiFiles.stored(context.files(), call, caller, bytes)));
+            if (Json.bytes(data).length > Admission.MAX_DATA) {
+                data.putNull("body");
+            }
+        }
     }
 
     // The hash ignores the token and the headers: a retry may carry a renewed token, and proxies number requests.
@@ -130,18 +146,18 @@ public final class ApiRoutes {
 
     // --- the response
 
-    private static Reply response(JsonNode value) {
+    private Reply response(Call call, JsonNode value) {
         int status = value.path("status").asInt();
         if (status < 200 || status > 599) {
             throw new KontorException(
                     Code.NO_HTTP_ANSWER,
                     "the rule answered the status " + value.path("status") + "; expected 200 to 599");
         }
-        var reply = content(status, value.path("headers"), value.path("body"));
+        var reply = content(call, status, value);
         for (var header : value.path("headers").properties()) {
             var name = header.getKey().toLowerCase(Locale.ROOT);
             if (!SERVER_HEADERS.contains(name) && !name.equals("content-type")) {
-                reply = reply.with(
+                reply = reply.replacing(
                         HeaderNames.create(header.getKey()),
                         sanitize(header.getValue().asText()));
             }
@@ -149,11 +165,16 @@ public final class ApiRoutes {
         return reply;
     }
 
-    private static Reply content(int status, JsonNode headers, JsonNode body) {
+    private Reply content(Call call, int status, JsonNode response) {
+        var body = response.path("body");
         if (body.isMissingNode() || body.isNull() || status == 204 || status == 205 || status == 304) {
             return Reply.empty(status);
         }
-        var type = contentType(headers);
+        var type = contentType(response.path("headers"));
+        var binary = ApiFiles.response(context.files(), call, response, type);
+        if (binary != null) {
+            return binary;
+        }
         if (body.isTextual() && (type == null || !MediaType.parse(type).isJson())) {
             return Reply.text(status, type == null ? "text/plain; charset=utf-8" : type, body.textValue());
         }

@@ -18,6 +18,7 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.FileRights;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
@@ -100,8 +101,9 @@ public final class EventsRoutes {
 
     private Message admit(Call call, Inbound inbound) {
         SenderPermissions.check(call, inbound);
-        return Admission.admit(
+        var message = Admission.admit(
                 context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
+        return new FileRights(context, call).admit(message, inbound.pointer());
     }
 
     private Inbound withoutToken(Inbound inbound) {

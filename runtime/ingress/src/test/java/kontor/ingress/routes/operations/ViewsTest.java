@@ -133,7 +133,7 @@ class ViewsTest {
         var model = ModelBuilder.build(List.of(new VocabularyIndex()), List.of(), _ -> "");
         var call = Calls.get("/runs/r-1");
         call.caller(null, Rights.ALL);
-        var views = new RunViews(new RoleFilter(new ApiContext(null, model, null, null, null, null, null), call));
+        var views = new RunViews(new RoleFilter(new ApiContext(null, model, null, null, null, null, null, null), call));
         var view = read(
                 views.whole(new RunWithSteps(run, List.of(step), null), null, new RunViews.Waits(null, null, null)));
         assertThat(view.path("state").asText()).isEqualTo("sleeping");

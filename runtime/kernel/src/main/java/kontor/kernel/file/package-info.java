@@ -1,0 +1,8 @@
+/**
+ * Files as the kernel sees them: their port, their ids within JSON, and the rules for their names and types. Internal. Begin with
+ * {@link kontor.kernel.file.FileStore}.
+ */
+@NullMarked
+package kontor.kernel.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.FilterInputStream;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
+import kontor.kernel.file.FileIds;
+import kontor.kernel.file.FileStore;
+import kontor.kernel.file.NewFile;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
+import kontor.kernel.run.RunHost.End;
+import kontor.sdk.KontorException;
+import kontor.sdk.StoredFile;
+import kontor.sdk.spi.Code;
+import kontor.sdk.spi.FileAccess;
+
+/** The methods of a file in a rule's body, as steps. No step records a file's content, which never changes. */
+final class FileSteps implements FileAccess {
+    private final RunHost host;
+    private final Steps steps;
+
+    FileSteps(RunHost host, Steps steps) {
+        this.host = host;
+        this.steps = steps;
+    }
+
+    // The content is no part of the request: a PDF has the time of its making, and would differ at each replay.
+    @Override
+    public String create(String name, String type, InputStream content) {
+        var request = Json.object().put("name", name).put("type", type);
+        return step("create", request, index -> {
+                    var file = new NewFile(name, type, Ids.ofStep(steps.runId(), index, "file"), null);
+                    return store().put(file, content).id();
+                })
+                .asText();
+    }
+
+    @Override
+    public StoredFile.About about(String id) {
+        return Values.of(step("about", Json.object().put("file", id), _ -> store().about(id)), StoredFile.About.class);
+    }
+
+    @Override
+    public String link(String id, Duration validity) {
+        FileStore.checkValidity(validity);
+        var request = Json.object().put("file", id).put("validity", validity.toString());
+        return step("link", request, _ -> store().link(id, validity)).asText();
+    }
+
+    @Override
+    public InputStream open(String id) {
+        about(id);
+        if (!host.hasStore()) {
+            steps.journal().differs("it reads the content of a file, which a check does not have");
+        }
+        return new FilterInputStream(unrecorded(() -> store().open(id))) {
+            @Override
+            public int read() {
+                return unrecorded(in::read);
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) {
+                return unrecorded(() -> in.read(bytes, offset, length));
+            }
+        };
+    }
+
+    /** Refuses the files of a value from outside that do not exist. */
+    void requireAll(Shape shape, JsonNode value) {
+        if (!FileIds.mentioned(value).isEmpty()) {
+            FileIds.declared(shape, value).values().forEach(this::about);
+        }
+    }
+
+    private FileStore store() {
+        return host.provisions().files();
+    }
+
+    private JsonNode step(String operation, JsonNode request, IntFunction<Object> action) {
+        return Values.done(steps.read(StepKind.CALL, "files." + operation, request, index -> {
+            try {
+                return new Outcome.Done(Json.of(action.apply(index)));
+            } catch (KontorException e) {
+                if (Code.fateOf(e.code()) == Code.Fate.ANSWER) {
+                    return new Outcome.Refused(e.code(), String.valueOf(e.getMessage()));
+                }
+                throw endAttempt(e);
+            }
+        }));
+    }
+
+    // A failure that is not recorded must not reach the rule, whose catch would take a path that no replay takes.
+    private <T> T unrecorded(Callable<T> read) {
+        try {
+            return read.call();
+        } catch (KontorException e) {
+            throw endAttempt(e);
+        } catch (Exception e) {
+            throw endAttempt(new KontorException(Code.PLACE_AWAY, "a file cannot be read: " + e, e));
+        }
+    }
+
+    private IllegalStateException endAttempt(KontorException failure) {
+        var detail = String.valueOf(failure.getMessage());
+        steps.journal()
+                .finish(
+                        switch (Code.fateOf(failure.code())) {
+                            case OUTAGE -> new End.Unreachable(failure.toString());
+                            case RETRIED -> new End.Threw(failure.code(), detail);
+                            default -> new End.Stopped(failure.code(), detail);
+                        });
+        return new IllegalStateException("a finished run continued");
+    }
+}

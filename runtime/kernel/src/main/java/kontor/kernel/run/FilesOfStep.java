@@ -1,0 +1,32 @@
+package kontor.kernel.run;
+
+import java.io.InputStream;
+import java.time.Duration;
+import kontor.kernel.file.FileStore;
+import kontor.kernel.file.NewFile;
+import kontor.sdk.StoredFile;
+import kontor.sdk.spi.FileAccess;
+
+/** The methods of a file in the body of a step. An attempt that stores the same content as an earlier one gets the same file. */
+record FilesOfStep(FileStore store, String key) implements FileAccess {
+    @Override
+    public String create(String name, String type, InputStream content) {
+        return store.put(new NewFile(name, type, key, null), content).id();
+    }
+
+    @Override
+    public StoredFile.About about(String id) {
+        return store.about(id);
+    }
+
+    @Override
+    public InputStream open(String id) {
+        return store.open(id);
+    }
+
+    @Override
+    public String link(String id, Duration validity) {
+        FileStore.checkValidity(validity);
+        return store.link(id, validity);
+    }
+}

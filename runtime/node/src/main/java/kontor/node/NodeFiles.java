@@ -1,0 +1,156 @@
+package kontor.node;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import kontor.kernel.file.NoFiles;
+import kontor.kernel.file.ServedFiles;
+import kontor.kernel.model.Model;
+import kontor.node.config.FilesSection;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.PekkoNode;
+import kontor.store.content.BackedUpFiles;
+import kontor.store.content.FileMirror;
+import kontor.store.content.FileSettings;
+import kontor.store.content.FileSweep;
+import kontor.store.content.PlacedFiles;
+import kontor.store.content.ReferringWrites;
+import kontor.store.journal.JournalStore;
+import kontor.store.personal.PersonalStore;
+import kontor.store.spi.BackupTarget;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The files of a node, and the threads that delete those that are forgotten or unused. */
+final class NodeFiles implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
+    private static final Duration MAX_SWEEP_INTERVAL = Duration.ofHours(6);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    private final @Nullable FileSettings settings;
+    private final @Nullable BackupTarget backup;
+
+    /** Null in a cluster too, whose backup copies the files itself. */
+    private final @Nullable FileMirror mirror;
+
+    private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("files-", 0).factory());
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    private @Nullable Open open;
+    private volatile String url;
+
+    private record Open(PersonalStore store, PlacedFiles files, FileSweep sweep, Duration grace) {}
+
+    /** Touches no place, and no store: a store ships its backup as soon as it is open. */
+    NodeFiles(NodeConfig config) {
+        this.url = "http://" + config.http().host() + ":" + config.http().port();
+        this.settings = FilesSection.read(config, this::url).orElse(null);
+        this.backup = config.site().backup();
+        this.mirror = settings == null || backup == null || config.store().shared()
+                ? null
+                : new FileMirror(settings, new BackedUpFiles(backup.place()));
+    }
+
+    private String url() {
+        return url;
+    }
+
+    /** Returns when the backup has the files of all that it is about to be sent. */
+    void flush() {
+        if (mirror != null) {
+            mirror.flush();
+        }
+    }
+
+    /** Opens the files of the node's store. Without a place, they say what to configure when they are used. */
+    ServedFiles open(PersonalStore store) {
+        if (settings == null) {
+            return new NoFiles("the nodes of a cluster need one place for their files: set kontor.files.place"
+                    + " (KONTOR_FILES_PLACE) on every node, to s3://BUCKET/PATH or to a folder that all share");
+        }
+        var keys = store.fileKeys();
+        var files = new PlacedFiles(settings, store, keys, PekkoNode.CLOCK, mirror == null ? _ -> {} : mirror::expect);
+        var sweep = new FileSweep(
+                settings, store, keys, backup == null ? _ -> {} : new BackedUpFiles(backup.place())::forget);
+        if (!store.shared()) {
+            sweep.deleteSpooled();
+        }
+        open = new Open(store, files, sweep, settings.grace());
+        return files;
+    }
+
+    /** Returns the store that shards are to use. */
+    JournalStore watching(JournalStore store, Supplier<Model> model) {
+        var used = open;
+        return used == null ? store : ReferringWrites.around(store, used.files, model, () -> awaitForgetting(used));
+    }
+
+    // The key is destroyed, so a place that is away must not hold up the erasure.
+    private void awaitForgetting(Open used) {
+        CompletableFuture.runAsync(() -> deleteForgotten(used), Thread::startVirtualThread)
+                .completeOnTimeout(null, RETRY.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Begins to delete files, once the node listens at this URL. A paused node deletes only forgotten ones. */
+    void start(String listening, BooleanSupplier isPaused) {
+        url = listening;
+        var used = open;
+        if (used == null) {
+            return;
+        }
+        var half = used.grace.dividedBy(2);
+        var interval = half.compareTo(MAX_SWEEP_INTERVAL) < 0 ? half : MAX_SWEEP_INTERVAL;
+        every(Duration.ZERO, RETRY, () -> deleteForgotten(used));
+        every(interval.dividedBy(6), interval, () -> {
+            if (used.files.areUsed() && !isPaused.getAsBoolean()) {
+                attempt("unused files cannot be deleted", () -> deleteUnused(used));
+            }
+        });
+    }
+
+    private void every(Duration first, Duration interval, Runnable task) {
+        var _ = worker.scheduleWithFixedDelay(task, first.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void deleteForgotten(Open used) {
+        if (used.files.areUsed()) {
+            attempt("the content of a forgotten file is not deleted yet", used.sweep::deleteForgotten);
+        }
+    }
+
+    private void deleteUnused(Open used) {
+        var now = PekkoNode.CLOCK.instant();
+        int deleted = used.sweep.deleteUnused(now);
+        if (deleted > 0) {
+            LOG.info("deleted {} files to which nothing referred", deleted);
+        }
+        if (mirror != null && backup != null) {
+            new BackedUpFiles(backup.place())
+                    .prune(used.store, used.store.fileKeys()::isDestroyed, now, backup.retention());
+        }
+    }
+
+    private void attempt(String failure, Runnable task) {
+        try {
+            task.run();
+            failing.remove(failure);
+        } catch (RuntimeException e) {
+            if (!worker.isShutdown() && failing.add(failure)) {
+                LOG.warn("{}; this is retried: {}", failure, e.toString());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.shutdownNow();
+    }
+}

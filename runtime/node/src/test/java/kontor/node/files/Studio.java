@@ -1,0 +1,72 @@
+package kontor.node.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import kontor.node.change.Sources;
+
+/** A photo studio, whose rules use files in every way. */
+public final class Studio {
+    public static final Sources SOURCES = Sources.of("studio", "Studio")
+            .type("studio.Guest", """
+                    @Noun public record Guest(String id, @Personal String name, @Personal @Nullable StoredFile portrait) {}
+                    """)
+            .type("studio.Album", """
+                    @Noun
+                    public record Album(String id, @Nullable StoredFile cover, @Nullable List<StoredFile> photos,
+                            @Nullable List<Page> pages, @Nullable String note) {
+                        public record Page(int number, StoredFile scan) {}
+                        @Verb({"print", "mail", "show", "later", "keep"}) public record Order(String id, StoredFile file) {}
+                        @Verb({"make", "develop", "fetch"}) public record Wish(String id, String text) {}
+                    }
+                    """)
+            .type("studio.Studio", """
+                    public final class Studio implements Business {
+                        final Rule print = on($.Album.print, order -> {
+                            var text = order.file().text();
+                            sleep(days(1));
+                            db.create($.Album, new Album(order.id(), null, null, null, order.file().name() + ": " + text));
+                        });
+                        final Rule make = on($.Album.make, wish -> {
+                            var file = StoredFile.create("made.txt", "text/plain", wish.text().getBytes(java.nio.charset.StandardCharsets.UTF_8));
+                            sleep(days(1));
+                            db.create($.Album, new Album(wish.id(), file, null, null, file.link(java.time.Duration.ofHours(1))));
+                        });
+                        final Rule develop = on($.Album.develop, wish -> {
+                            var file = step("develop", StoredFile.class, key -> {
+                                var made = StoredFile.create("a.txt", "text/plain", new byte[] {65});
+                                var again = StoredFile.create("a.txt", "text/plain", made.bytes());
+                                return again.equals(made) ? made : null;
+                            });
+                            db.create($.Album, new Album(wish.id(), file, null, null, null));
+                        });
+                        final Rule mail = on($.Album.mail, order ->
+                                send($.Email.send, Mail.text(order.id(), "Your photo", "Here it is").attach(order.file())));
+                        final Rule later = on($.Album.later, order -> send($.Album.keep, order, in(days(40))));
+                    }
+                    """);
+
+    private Studio() {}
+
+    /** Returns bytes that begin like a JPEG, and go on as the seed decides. */
+    public static byte[] photo(int size, long seed) {
+        var bytes = new byte[size];
+        new Random(seed).nextBytes(bytes);
+        ByteBuffer.wrap(bytes).putInt(0xffd8ffe0);
+        return bytes;
+    }
+
+    /** Returns the files below a folder. */
+    public static List<Path> filesIn(Path folder) {
+        try (var all = Files.exists(folder) ? Files.walk(folder) : Stream.<Path>empty()) {
+            return all.filter(Files::isRegularFile).toList();
+        } catch (IOException | UncheckedIOException deletedMeanwhile) {
+            return filesIn(folder);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package kontor.store.content;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import kontor.store.journal.JournalStore;
+import kontor.store.place.Place;
+
+/**
+ * The files in a backup: one copy of each, for all moments and timelines, so that forgetting reaches them all. A file that the store has
+ * lost stays for the backup's retention. All calls block.
+ */
+public final class BackedUpFiles {
+    /** Holds a note for each content that the store does not have, with the time at which that was first seen. */
+    private static final String NOTES = "files-deleted";
+
+    private final Place files;
+    private final Place notes;
+
+    /** Opens the files below the top place of a backup. */
+    public BackedUpFiles(Place backup) {
+        this.files = backup.under(FileCopies.FOLDER);
+        this.notes = backup.under(NOTES);
+    }
+
+    public Place place() {
+        return files;
+    }
+
+    public void forget(String id) {
+        Contents.deleteAll(files, id);
+    }
+
+    /** Deletes the forgotten files, and those that the store has not had for the retention. */
+    public void prune(JournalStore store, Predicate<String> isForgotten, Instant now, Duration retention) {
+        var entries = new FileEntries(store.plain());
+        var noted = notes.list("").stream().map(Place.Item::name).collect(Collectors.toCollection(HashSet::new));
+        Contents.slices().flatMap(slice -> Contents.list(files, slice).stream()).forEach(name -> {
+            var id = Contents.idOf(name).orElseThrow();
+            var entry = entries.read(id).entry();
+            if (entry.state() == FileEntry.State.FORGOTTEN || isForgotten.test(id)) {
+                files.delete(name);
+            } else if (!name.equals(entry.content())) {
+                noted.remove(name);
+                expire(name, now, retention);
+            }
+        });
+        // Their content is deleted, or a restore has brought it back into the store.
+        noted.forEach(notes::delete);
+    }
+
+    private void expire(String name, Instant now, Duration retention) {
+        var since = notes.read(name).map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8)));
+        if (since.isEmpty()) {
+            notes.put(name, now.toString().getBytes(StandardCharsets.UTF_8));
+        } else if (since.get().plus(retention).isBefore(now)) {
+            files.delete(name);
+            notes.delete(name);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package kontor.store.content;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.kernel.model.FileForm;
+import kontor.store.place.Place;
+
+/** The names of content in a place: {@code 3f/file_3f….RANDOM}. Each attempt to store a file has its own, so no content is ever replaced. */
+final class Contents {
+    private Contents() {}
+
+    static String newName(String id) {
+        return prefix(id) + Hashes.randomName().substring(0, 12);
+    }
+
+    /** Returns the id of the file to which an item belongs, if it is content. */
+    static Optional<String> idOf(String name) {
+        return FileForm.ID
+                .matcher(name)
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .filter(id -> name.startsWith(prefix(id)));
+    }
+
+    /** Returns the first characters of all names. A place is listed in these slices, which bounds the memory. */
+    static Stream<String> slices() {
+        return IntStream.range(0, 16).mapToObj(Integer::toHexString);
+    }
+
+    /** Returns the names of the content that begin with a text. */
+    static Set<String> list(Place place, String prefix) {
+        return place.list(prefix).stream()
+                .map(Place.Item::name)
+                .filter(name -> idOf(name).isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    /** Deletes the content of all attempts to store a file. */
+    static void deleteAll(Place place, String id) {
+        place.list(prefix(id)).forEach(item -> place.delete(item.name()));
+    }
+
+    private static String prefix(String id) {
+        int start = FileForm.PREFIX.length();
+        return id.substring(start, start + 2) + "/" + id + ".";
+    }
+}

@@ -1,0 +1,113 @@
+package kontor.store.content;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
+import kontor.store.place.Place;
+
+/** Copies content between places as it is, encrypted or not, for a backup, a restore or a move. All calls block. */
+public final class FileCopies {
+    /** The folder of the files in a backup, and by default in a data folder. */
+    public static final String FOLDER = "files";
+
+    private final Place from;
+    private final Place to;
+    private final Path spool;
+
+    /** Creates a copier whose content passes through a local folder. */
+    public FileCopies(Place from, Place to, Path spool) {
+        this.from = from;
+        this.to = to;
+        this.spool = spool;
+    }
+
+    /** Whether a store has ever had a file. */
+    public static boolean areIn(JournalStore store) {
+        return new FileEntries(store.plain()).areUsed();
+    }
+
+    /**
+     * The outcome of copying a store's files.
+     *
+     * @param files the number of files that the target has
+     * @param missing the files that neither place has
+     */
+    public record Result(int files, List<String> missing) {}
+
+    /** Copies the files of a store that the target lacks. The predicate tells whether a file is forgotten. */
+    public Result copyAll(JournalStore store, Predicate<String> isForgotten) {
+        var entries = new FileEntries(store.plain());
+        var present = new Listing(to);
+        var files = new AtomicInteger();
+        var missing = new ArrayList<String>();
+        entries.forEach(id -> {
+            var content = entries.read(id).entry().content();
+            if (content != null && (present.has(content) || copy(content))) {
+                files.incrementAndGet();
+            } else if (content != null
+                    && !isForgotten.test(id)
+                    && entries.read(id).entry().exists()) {
+                missing.add(id);
+            }
+        });
+        return new Result(files.get(), missing);
+    }
+
+    /** Copies all content that the target lacks, whichever store it belongs to. */
+    void copyMissing() {
+        Contents.slices().forEach(slice -> {
+            var here = Contents.list(from, slice);
+            var there = here.isEmpty() ? here : Contents.list(to, slice);
+            here.stream().filter(name -> !there.contains(name)).forEach(this::copy);
+        });
+    }
+
+    /** Copies one item, and returns whether the target has it. */
+    boolean copy(String name) {
+        var source = from.open(name);
+        if (source.isEmpty()) {
+            return false;
+        }
+        try (var content = source.get();
+                var local = new Spool(spool)) {
+            local.fill(content, disk -> disk, Long.MAX_VALUE);
+            to.put(name, local.path());
+        } catch (IOException e) {
+            throw new KontorException(
+                    Code.PLACE_AWAY, "reading " + name + " from " + from.address() + " failed: " + e, e);
+        }
+        // Forgetting may have overtaken the copy: it deletes the source first.
+        if (from.list(name).isEmpty()) {
+            to.delete(name);
+            return false;
+        }
+        return true;
+    }
+
+    /** The names in one slice of a place at a time: entries come in the order of their ids. */
+    private static final class Listing {
+        private final Place place;
+        private String slice = "";
+        private Set<String> names = Set.of();
+
+        Listing(Place place) {
+            this.place = place;
+        }
+
+        boolean has(String name) {
+            var wanted = name.substring(0, 1);
+            if (!wanted.equals(slice)) {
+                names = Contents.list(place, wanted);
+                slice = wanted;
+            }
+            return names.contains(name);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package kontor.store.content;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import kontor.kernel.model.FileForm;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.PlainJournal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of files in the plain journal. Each change appends the whole entry under the next number, which only one node can take. All
+ * calls block.
+ */
+final class FileEntries {
+    private static final String FORMAT = "1";
+    private static final String SECRET = "files";
+    private static final String PREFIX = "files|";
+    private static final int PAGE = 500;
+
+    private final PlainJournal journal;
+    private final String writer = UUID.randomUUID().toString();
+    private volatile byte @Nullable [] secret;
+
+    /** An entry with its number. A file that was never begun has the number 0, and counts as deleted. */
+    record Version(long number, FileEntry entry) {}
+
+    FileEntries(PlainJournal journal) {
+        this.journal = journal;
+    }
+
+    /** Whether a file was ever begun. */
+    boolean areUsed() {
+        return await(journal.highest(SECRET)) > 0;
+    }
+
+    /** Returns the store's secret for ids and links, which the first call creates. */
+    byte[] secret() {
+        var known = secret;
+        while (known == null) {
+            var stored = await(journal.read(SECRET, 1, 1, 1));
+            if (stored.isEmpty()) {
+                append(SECRET, 1, Hashes.random(32));
+            } else {
+                known = payload(stored.getFirst());
+                secret = known;
+            }
+        }
+        return known;
+    }
+
+    Version read(String id) {
+        var number = FileForm.ID.matcher(id).matches() ? await(journal.highest(PREFIX + id)) : 0;
+        if (number == 0) {
+            return new Version(0, FileEntry.of(FileEntry.State.DELETED, Instant.EPOCH));
+        }
+        var newest =
+                await(journal.read(PREFIX + id, number, Long.MAX_VALUE, PAGE)).getLast();
+        return new Version(
+                newest.sequence(), Objects.requireNonNull(Json.as(Json.parseOwn(payload(newest)), FileEntry.class)));
+    }
+
+    /** Applies a change to the newest version of an entry, and returns the result. */
+    FileEntry update(String id, UnaryOperator<FileEntry> change) {
+        while (true) {
+            var before = read(id);
+            var after = change.apply(before.entry);
+            if (after.equals(before.entry) || replace(id, before, after)) {
+                return after;
+            }
+        }
+    }
+
+    /** Replaces a version, unless there is a newer one. */
+    boolean replace(String id, Version before, FileEntry after) {
+        return append(PREFIX + id, before.number + 1, Json.bytes(Json.of(after)));
+    }
+
+    /** Deletes the versions before this one. */
+    void dropEarlier(String id, Version version) {
+        await(journal.delete(PREFIX + id, version.number - 1));
+    }
+
+    /** Visits the ids of all entries. */
+    void forEach(Consumer<String> visitor) {
+        var after = PREFIX;
+        while (true) {
+            var page = await(journal.actors(after, PAGE));
+            var names = page.stream().filter(name -> name.startsWith(PREFIX)).toList();
+            names.forEach(name -> visitor.accept(name.substring(PREFIX.length())));
+            if (names.size() < PAGE) {
+                return;
+            }
+            after = names.getLast();
+        }
+    }
+
+    private boolean append(String name, long number, byte[] bytes) {
+        var payload = new PlainJournal.Packed(0, FORMAT, bytes);
+        try {
+            await(journal.append(List.of(
+                    new PlainJournal.Entry(name, number, System.currentTimeMillis(), writer, "", payload, null))));
+            return true;
+        } catch (KontorException e) {
+            if (Code.WRITE_CONFLICT.is(e.code())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private static byte[] payload(PlainJournal.Entry entry) {
+        if (!entry.payload().manifest().equals(FORMAT)) {
+            throw new KontorException(
+                    Code.FILE_DAMAGED,
+                    entry.actor() + " has the format " + entry.payload().manifest() + ", and this release reads "
+                            + FORMAT + "; run the release that has stored it");
+        }
+        return entry.payload().bytes();
+    }
+}

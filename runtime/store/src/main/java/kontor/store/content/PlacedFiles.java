@@ -1,0 +1,245 @@
+package kontor.store.content;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import kontor.kernel.file.FileStore;
+import kontor.kernel.file.FileTypes;
+import kontor.kernel.file.NewFile;
+import kontor.kernel.file.ServedFiles;
+import kontor.kernel.model.FileForm;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import kontor.sdk.StoredFile;
+import kontor.sdk.spi.Code;
+import kontor.store.content.FileEntry.Description;
+import kontor.store.content.FileEntry.State;
+import kontor.store.journal.JournalStore;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a node. A file exists once its entry names its content, which is durable by then. */
+public final class PlacedFiles implements ServedFiles {
+    /** Matches the last part of a link: its end in seconds since 1970, and its signature. */
+    private static final Pattern TOKEN = Pattern.compile("(\\d{1,12})-([0-9a-f]{32})");
+
+    private final FileSettings settings;
+    private final FileEntries entries;
+    private final FileKeys keys;
+    private final InstantSource clock;
+    private final Consumer<String> stored;
+    private volatile boolean areUsed;
+
+    /**
+     * Opens the files of a store.
+     *
+     * @param stored learns the name of each new content, when it is in the place and before its file exists
+     */
+    public PlacedFiles(
+            FileSettings settings, JournalStore store, FileKeys keys, InstantSource clock, Consumer<String> stored) {
+        this.settings = settings;
+        this.entries = new FileEntries(store.plain());
+        this.keys = keys;
+        this.clock = clock;
+        this.stored = stored;
+        this.areUsed = store.shared() || entries.areUsed();
+    }
+
+    /** False while no write can refer to a file. Another node of a shared store may store the first one at any time. */
+    public boolean areUsed() {
+        return areUsed;
+    }
+
+    // --- storing
+
+    @Override
+    public StoredFile.About put(NewFile file, InputStream content) {
+        var head = new byte[FileTypes.HEAD_BYTES];
+        head = Arrays.copyOf(head, Spool.read(content, head, 0));
+        var type = FileTypes.of(file, head);
+        var secret = keys.areUsed() ? Hashes.random(32) : null;
+        try (var spool = new Spool(settings.spool())) {
+            var measures = spool.fill(
+                    new SequenceInputStream(new ByteArrayInputStream(head), content),
+                    disk -> secret == null ? disk : keys.encrypting(secret, disk),
+                    settings.maxBytes());
+            var about = new StoredFile.About(
+                    idOf(file, type, measures), file.name(), type, measures.size(), measures.sha256());
+            var description = new Description(
+                    about, secret == null ? null : Base64.getEncoder().encodeToString(secret));
+            publish(description, spool.path(), file.uploader());
+            return about;
+        }
+    }
+
+    // An id is signed, or it would confirm a guess at the content of a forgotten file.
+    private String idOf(NewFile file, String type, Spool.Measures measures) {
+        areUsed = true;
+        var key = file.key() == null ? Hashes.randomName() : file.key();
+        return FileForm.PREFIX + Hashes.signed(entries.secret(), "id", key, file.name(), type, measures.sha256());
+    }
+
+    private void publish(Description description, Path content, @Nullable String uploader) {
+        var id = description.about().id();
+        if (keys.isDestroyed(id)) {
+            throw FileStore.forgotten(id);
+        }
+        if (begin(id).exists()) {
+            return;
+        }
+        var name = Contents.newName(id);
+        var described = description.secret() == null ? Json.of(description) : keys.seal(id, Json.of(description));
+        settings.place().put(name, content);
+        stored.accept(name);
+        var entry = entries.update(
+                id,
+                before -> before.state() == State.BEGUN
+                        ? FileEntry.stored(name, described, uploader, clock.instant())
+                        : before);
+        if (!name.equals(entry.content())) {
+            settings.place().delete(name);
+        }
+        requireNotDeleting(id, entry.exists());
+    }
+
+    // The entry comes first, so that the sweep finds the content of an attempt that dies, and never touches that of
+    // another store.
+    private FileEntry begin(String id) {
+        var now = clock.instant();
+        var entry = entries.update(id, before -> switch (before.state()) {
+            case BEGUN, DELETED -> FileEntry.of(State.BEGUN, now);
+            case HELD, KEPT, DELETING, FORGOTTEN -> before.usedAt(now);
+        });
+        requireNotDeleting(id, entry.state() != State.DELETING);
+        return entry;
+    }
+
+    private static void requireNotDeleting(String id, boolean isUsable) {
+        if (!isUsable) {
+            throw new KontorException(
+                    Code.NODE_UNAVAILABLE, "an earlier copy of " + id + " is being deleted; send it again");
+        }
+    }
+
+    // --- reading
+
+    @Override
+    public StoredFile.About about(String id) {
+        return description(id, existing(id)).about();
+    }
+
+    @Override
+    public InputStream open(String id) {
+        var entry = existing(id);
+        var description = description(id, entry);
+        var content = settings.place()
+                .open(Objects.requireNonNull(entry.content()))
+                .orElseThrow(() -> keys.isDestroyed(id)
+                        ? FileStore.forgotten(id)
+                        : CheckedContent.damaged(
+                                id, "is not in " + settings.place().address()));
+        var secret = description.secret();
+        try {
+            return new CheckedContent(
+                    secret == null
+                            ? content
+                            : keys.decrypting(Base64.getDecoder().decode(secret), content),
+                    description.about());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private FileEntry existing(String id) {
+        return required(id, entries.read(id).entry());
+    }
+
+    private FileEntry required(String id, FileEntry entry) {
+        if (FileForm.ID.matcher(id).matches() && keys.isDestroyed(id)) {
+            throw FileStore.forgotten(id);
+        }
+        if (!entry.exists()) {
+            throw FileStore.unknown(id);
+        }
+        return entry;
+    }
+
+    private Description description(String id, FileEntry entry) {
+        var json = Objects.requireNonNull(entry.description());
+        var plain = json.isTextual() ? keys.open(json) : json;
+        if (plain == null) {
+            throw FileStore.forgotten(id);
+        }
+        return Objects.requireNonNull(Json.as(plain, Description.class));
+    }
+
+    @Override
+    public long maxBytes() {
+        return settings.maxBytes();
+    }
+
+    // --- references
+
+    @Override
+    public Referrers referrers(String id) {
+        var entry = existing(id);
+        return new Referrers(entry.uploader(), entry.nouns(), entry.verbs());
+    }
+
+    // Half of the grace is time enough for the write, and spares most references this one.
+    @Override
+    public void expectReference(String id) {
+        var now = clock.instant();
+        var stale = now.minus(settings.grace().dividedBy(2));
+        required(id, entries.update(id, entry -> entry.used().isBefore(stale) ? entry.usedAt(now) : entry));
+    }
+
+    /** Records references before they are written. An id that names no file is ignored. */
+    void record(String id, References.OfFile references) {
+        entries.update(id, entry -> entry.with(references, clock.instant()));
+    }
+
+    // --- links
+
+    @Override
+    public String link(String id, Duration validity) {
+        var end = clock.instant().plus(validity).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+        required(id, entries.update(id, entry -> entry.usedAt(end)));
+        var seconds = Long.toString(end.getEpochSecond());
+        return settings.url().get() + "/files/" + id + "/signed/" + seconds + "-" + signature(id, seconds);
+    }
+
+    @Override
+    public void checkLink(String id, String token) {
+        var parts = TOKEN.matcher(token);
+        if (!areUsed || !parts.matches() || !isEqual(parts.group(2), signature(id, parts.group(1)))) {
+            throw new KontorException(Code.INVALID_FILE_LINK, "the link is not valid; check that all of it was copied");
+        }
+        var end = Instant.ofEpochSecond(Long.parseLong(parts.group(1)));
+        if (!clock.instant().isBefore(end)) {
+            throw new KontorException(
+                    Code.INVALID_FILE_LINK, "the link expired at " + end + "; ask its sender for a new one");
+        }
+    }
+
+    private String signature(String id, String seconds) {
+        return Hashes.signed(entries.secret(), "link", id, seconds);
+    }
+
+    private static boolean isEqual(String one, String other) {
+        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The files of a business: their bytes in a place, and an entry for each in the plain journal; see docs/internals/files.md. Internal. Begin
+ * with {@link kontor.store.content.PlacedFiles}.
+ */
+@NullMarked
+package kontor.store.content;
+
+import org.jspecify.annotations.NullMarked;
