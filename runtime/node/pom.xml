@@ -216,6 +216,11 @@
           <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>com.icegreen</groupId>
+          <artifactId>greenmail</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Drives Debian's chromium through the console's pages. -->
         <dependency>
           <groupId>com.microsoft.playwright</groupId>

@@ -13,6 +13,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TaskNotice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ public final class MailConnector implements Connector {
 
     private final Renderer templates;
     private final @Nullable MailServer server;
+    private final TaskMails tasks;
 
     /**
      * Creates the connector. Fails with KON-4003 if the sender is not a valid address or a user has no password, since every mail
@@ -41,6 +43,12 @@ public final class MailConnector implements Connector {
 
     /** Creates the connector with templates that a deployment can replace. */
     public MailConnector(Renderer templates, @Nullable MailSettings settings) {
+        this(templates, settings, null);
+    }
+
+    /** Creates the connector of a node that puts links into the mails of tasks. */
+    public MailConnector(Renderer templates, @Nullable MailSettings settings, TaskMails.@Nullable Links links) {
+        this.tasks = new TaskMails(links);
         this.templates = templates;
         this.server = settings == null ? null : new MailServer(settings);
     }
@@ -93,6 +101,11 @@ public final class MailConnector implements Connector {
                     "the mail to " + mail.to() + " has " + (mail.subject() == null ? "no subject" : "no body")
                             + "; give it a template, or both a subject and a body");
         }
+        var notice = TaskNotice.in(mail.body());
+        if (notice.isPresent() && mail.to() != null) {
+            var letter = tasks.render(notice.get(), mail.to(), mail.subject(), templates);
+            return new Composed(letter.subject(), letter.text(), letter.html(), state);
+        }
         return new Composed(mail.subject(), mail.body(), null, state);
     }
 
@@ -107,6 +120,6 @@ public final class MailConnector implements Connector {
     }
 
     private Handed deliver(Delivery delivery) throws InterruptedException {
-        return server == null ? Handed.held() : server.deliver(delivery);
+        return server == null ? Handed.held() : server.deliver(tasks.signed(delivery));
     }
 }

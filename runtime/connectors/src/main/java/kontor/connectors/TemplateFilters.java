@@ -5,37 +5,36 @@ import io.pebbletemplates.pebble.extension.AbstractExtension;
 import io.pebbletemplates.pebble.extension.Filter;
 import io.pebbletemplates.pebble.template.EvaluationContext;
 import io.pebbletemplates.pebble.template.PebbleTemplate;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.time.DateTimeException;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
-import kontor.kernel.text.TimeText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filters that format JSON values for people: {@code day} and {@code time} (both in UTC), {@code money}, and {@code default}
+ * The filters that format JSON values for a {@link MailReader}: {@code day}, {@code time} and {@code money}; and {@code default}
  * for values that may be null.
  */
 final class TemplateFilters extends AbstractExtension {
-    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH);
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("d MMMM uuuu, HH:mm 'UTC'", Locale.ENGLISH);
+    /** The variables in which a mail names its reader. A filter's arguments {@code locale} and {@code zone} take precedence. */
+    static final String LOCALE = "readerLocale";
+
+    static final String ZONE = "readerZone";
+
+    private static final String CURRENCY = "currency";
 
     @Override
     public Map<String, Filter> getFilters() {
+        var ofTimes = List.of("locale", "zone");
         return Map.of(
-                "day", new Formatter("a date or time, as 2026-11-01T00:00:00Z", TemplateFilters::day),
-                "time", new Formatter("a time, as 2026-11-01T00:00:00Z", TemplateFilters::time),
-                "money", new Formatter("a number, as 29.9", TemplateFilters::money),
+                "day",
+                        new Formatter(
+                                "a date or time, as 2026-11-01T00:00:00Z",
+                                ofTimes,
+                                (reader, text, _) -> reader.day(text)),
+                "time",
+                        new Formatter(
+                                "a time, as 2026-11-01T00:00:00Z", ofTimes, (reader, text, _) -> reader.time(text)),
+                "money", new Formatter("a number, as 29.9", List.of(CURRENCY, "locale"), TemplateFilters::money),
                 "default", new Default());
     }
 
@@ -44,30 +43,25 @@ final class TemplateFilters extends AbstractExtension {
         return Map.of(BoundedRange.FUNCTION_NAME, new BoundedRange());
     }
 
-    private static String day(String text) {
-        return text.length() == "2026-11-01".length()
-                ? LocalDate.parse(text).format(DAY)
-                : utc(text).format(DAY);
+    // The currency of an invoice in euros is null, which is not the same as naming none.
+    private static String money(MailReader reader, String text, Map<String, Object> args) {
+        return args.containsKey(CURRENCY) ? reader.money(text, args.get(CURRENCY)) : reader.amount(text);
     }
 
-    private static String time(String text) {
-        return utc(text).format(TIME);
-    }
-
-    private static OffsetDateTime utc(String text) {
-        return TimeText.instant(text).atOffset(ZoneOffset.UTC);
-    }
-
-    private static String money(String text) {
-        var format = new DecimalFormat("#,##0.00", DecimalFormatSymbols.getInstance(Locale.ENGLISH));
-        return format.format(new BigDecimal(text).setScale(2, RoundingMode.HALF_UP));
+    @FunctionalInterface
+    private interface Form {
+        String write(MailReader reader, String text, Map<String, Object> args);
     }
 
     /** A filter that formats a value; null stays null. */
-    private record Formatter(String expected, Function<String, String> form) implements Filter {
+    private record Formatter(String expected, List<String> arguments, Form form) implements Filter {
         @Override
-        public @Nullable List<String> getArgumentNames() {
-            return null;
+        public List<String> getArgumentNames() {
+            return arguments;
+        }
+
+        private static @Nullable Object either(@Nullable Object argument, @Nullable Object variable) {
+            return argument == null ? variable : argument;
         }
 
         @Override
@@ -81,10 +75,15 @@ final class TemplateFilters extends AbstractExtension {
                 return null;
             }
             try {
-                return form.apply(input.toString());
+                var reader = MailReader.of(
+                        either(args.get("locale"), context.getVariable(LOCALE)),
+                        either(args.get("zone"), context.getVariable(ZONE)));
+                return form.write(reader, input.toString(), args);
             } catch (DateTimeException | NumberFormatException e) {
                 throw new PebbleException(
                         e, "expected " + expected + ", got '" + input + "'", lineNumber, self.getName());
+            } catch (IllegalArgumentException e) {
+                throw new PebbleException(e, e.getMessage(), lineNumber, self.getName());
             }
         }
     }

@@ -105,9 +105,10 @@ public final class Templates implements Renderer {
     }
 
     private static String part(PebbleEngine engine, String template, String part, Map<String, ?> data) {
+        var locale = locale(template, data);
         var out = new StringWriter();
         try {
-            engine.getTemplate(part).evaluate(out, new LinkedHashMap<>(data), Locale.ENGLISH);
+            engine.getTemplate(part).evaluate(out, new LinkedHashMap<>(data), locale);
             return out.toString();
         } catch (AttributeNotFoundException e) {
             throw new KontorException(
@@ -116,6 +117,16 @@ public final class Templates implements Renderer {
                             + "'; the mail's data has " + names(data),
                     e);
         } catch (PebbleException | IOException e) {
+            throw new KontorException(
+                    Code.INVALID_TEMPLATE, "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
+        }
+    }
+
+    // For Pebble's own filters, such as numberformat.
+    private static Locale locale(String template, Map<String, ?> data) {
+        try {
+            return MailReader.of(data.get(TemplateFilters.LOCALE), null).language();
+        } catch (IllegalArgumentException e) {
             throw new KontorException(
                     Code.INVALID_TEMPLATE, "template '" + template + "' cannot be rendered: " + e.getMessage(), e);
         }

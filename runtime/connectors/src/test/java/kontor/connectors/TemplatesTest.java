@@ -8,12 +8,15 @@ import java.math.BigDecimal;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TemplatesTest {
     private static final String ADA =
@@ -134,5 +137,52 @@ class TemplatesTest {
                     new Templates(List.of(loader), null).render("only-there", Map.of("total", new BigDecimal("59.8")));
             assertThat(mail).isEqualTo(new Templates.Rendered("From a jar", "59.80\n", null));
         }
+    }
+
+    private static String written(Path folder, String locale, String zone, String expression) throws IOException {
+        Files.writeString(folder.resolve("one.txt"), "Subject: One\n\n{{ " + expression + " }}");
+        var data = new HashMap<>(data("{\"sum\":3487.045,\"rate\":8.1,\"none\":null,\"at\":\"2026-11-15T23:30:00Z\"}"));
+        if (locale != null) {
+            data.put("readerLocale", locale);
+        }
+        data.put("readerZone", zone);
+        // Locales put spaces of several widths between a number and its sign.
+        return new Templates(List.of(), folder)
+                .render("one", data)
+                .text()
+                .strip()
+                .replaceAll("\\h", " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            de-CH; ; sum | money('CHF'); CHF 3’487.05
+            de_DE; ; sum | money(none); 3.487,05 €
+            de; ; sum | money; 3.487,05
+            ja-JP; ; sum | money('jpy'); ￥3,487
+            ; ; sum | money('KWD'); KWD3,487.045
+            de-CH; ; sum | money('USD', 'en-US'); $3,487.05
+            de-DE; ; rate | numberformat; 8,1
+            de-CH; Europe/Zurich; at | day; 16. November 2026
+            en-US; America/New_York; at | time; November 15, 2026, 6:30 PM EST
+            de-DE; Europe/Berlin; at | time; 16. November 2026, 00:30 MEZ
+            ; ; at | time; 15 November 2026, 23:30 UTC
+            ; Asia/Tokyo; '2026-11-15' | day; 15 November 2026
+            de-CH; UTC; at | day(locale='fr', zone='Europe/Paris'); 16 novembre 2026
+            """)
+    void moneyDaysAndTimesAreWrittenForTheReader(
+            String locale, String zone, String expression, String text, @TempDir Path folder) throws IOException {
+        assertThat(written(folder, locale, zone, expression)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            german; ; sum | money; expected a locale, as de-CH, got 'german'
+            ; Zurich; at | day; expected a time zone, as Europe/Zurich, got 'Zurich'
+            ; ; sum | money('Fr.'); expected a currency, as CHF, got 'Fr.'
+            """)
+    void anUnknownLocaleZoneOrCurrencyIsNamed(
+            String locale, String zone, String expression, String message, @TempDir Path folder) {
+        assertThatThrownBy(() -> written(folder, locale, zone, expression)).hasMessageContaining(message);
     }
 }

@@ -13,6 +13,7 @@ import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.JwtVerifier;
 import kontor.ingress.access.Keys;
 import kontor.ingress.access.OidcClient;
+import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.RateLimiter;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.Router;
@@ -24,6 +25,7 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.IdGenerator;
 import kontor.ingress.routes.Submitter;
 import kontor.ingress.routes.entities.DbRoutes;
+import kontor.ingress.routes.entities.DecisionRoutes;
 import kontor.ingress.routes.entities.EntityVersions;
 import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
@@ -56,6 +58,7 @@ import kontor.ingress.server.RequestGuard;
 import kontor.ingress.server.RequestHandler;
 import kontor.ingress.server.WebServers;
 import kontor.kernel.access.KeyRingStore;
+import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
@@ -91,6 +94,8 @@ public final class Ingress implements AutoCloseable {
     private final IdempotentReplies replies = new IdempotentReplies();
     private final ApiTokens tokens;
     private final Authenticator authenticator;
+    private final AnonymousLimit anonymous;
+    private final @Nullable TaskSignatures signatures;
     private final @Nullable OidcClient provider;
     private volatile List<String> problems = List.of();
 
@@ -102,8 +107,11 @@ public final class Ingress implements AutoCloseable {
             InstantSource clock,
             Embedder embedder,
             NodeMeters meters,
-            Keys keys) {
+            Keys keys,
+            @Nullable TaskSignatures signatures) {
         this.settings = settings;
+        this.signatures = signatures;
+        this.anonymous = new AnonymousLimit(settings.customers().perMinute(), System::nanoTime);
         var oidc = settings.access().oidc();
         this.provider = oidc == null ? null : new OidcClient(oidc, clock);
         this.metrics = new PrometheusMetrics(meters.registry());
@@ -203,8 +211,22 @@ public final class Ingress implements AutoCloseable {
             Embedder embedder,
             NodeMeters meters,
             Keys keys) {
+        return start(settings, deployed, gateway, store, clock, embedder, meters, keys, null);
+    }
+
+    /** Starts the server of a node whose tasks can be decided by signed links. */
+    public static Ingress start(
+            IngressSettings settings,
+            Deployed deployed,
+            Gateway gateway,
+            Store store,
+            InstantSource clock,
+            Embedder embedder,
+            NodeMeters meters,
+            Keys keys,
+            @Nullable TaskSignatures signatures) {
         settings.check(keys.ring().closed());
-        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters, keys);
+        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters, keys, signatures);
         try {
             ingress.server.start();
             // Helidon does not throw if it cannot listen; it logs the reason and returns.
@@ -256,12 +278,19 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new VerbRoutes(context).routes());
         routes.addAll(writes.forgetRoutes());
         routes.addAll(new FileRoutes(context).routes());
+        if (signatures != null) {
+            routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
+        }
         routes.addAll(new RunsRoutes(context, replies).routes());
         routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(
                         context,
                         new ApiCallers(
-                                tokens, rateLimiter, rule -> does.apply(rule).contains(Flow.ACCOUNT)))
+                                tokens,
+                                rateLimiter,
+                                rule -> does.apply(rule).contains(Flow.ACCOUNT),
+                                settings.customers().publicPaths(),
+                                anonymous))
                 .routes());
         routes.addAll(new WebhookRoutes(context, deployed.webhooks().incoming()).routes());
         if (deployed.webhooks().subscribers() != null) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param jwt the JWTs that identify an account at {@code /api}; null for none
  * @param madeUp the services that a development node simulates, such as {@code payments}; every response lists them
  * @param access the roles, and the identity providers that assign them
+ * @param customers the origins, public paths and links for callers who are not staff
  */
 public record IngressSettings(
         String host,
@@ -28,13 +29,26 @@ public record IngressSettings(
         Limits limits,
         @Nullable JwtSettings jwt,
         List<String> madeUp,
-        AccessSettings access) {
+        AccessSettings access,
+        CustomerSettings customers) {
     /** The minimum length of a key, in characters. */
     public static final int SHORTEST_KEY = 16;
 
     public IngressSettings {
         keys = Map.copyOf(keys);
         madeUp = List.copyOf(madeUp);
+    }
+
+    /** Creates settings without origins, public paths and links. */
+    public IngressSettings(
+            String host,
+            int port,
+            Map<String, String> keys,
+            Limits limits,
+            @Nullable JwtSettings jwt,
+            List<String> madeUp,
+            AccessSettings access) {
+        this(host, port, keys, limits, jwt, madeUp, access, CustomerSettings.NONE);
     }
 
     /** Creates settings with the built-in roles only. */
@@ -60,7 +74,7 @@ public record IngressSettings(
 
     /** Returns a copy with another port. */
     public IngressSettings withPort(int other) {
-        return new IngressSettings(host, other, keys, limits, jwt, madeUp, access);
+        return new IngressSettings(host, other, keys, limits, jwt, madeUp, access, customers);
     }
 
     /** Returns settings that are open to this machine only, with the default limits. */

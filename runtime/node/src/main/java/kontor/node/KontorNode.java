@@ -143,10 +143,11 @@ public final class KontorNode implements AutoCloseable {
             opened.push(webhooks::close);
             var pause = StoredPause.ofNode(store, paused, cluster != null);
             opened.push(pause::close);
+            var links = new TaskLinks(config, LinkSecret.of(store.plain()));
             var pekko = PekkoNode.start(
                     deployments.live(),
                     files.watching(store, deployments.live()::get),
-                    connectors(config, deployments, embedder, vendors, webhooks),
+                    connectors(config, deployments, embedder, vendors, webhooks, links),
                     config.node(),
                     cluster,
                     meters,
@@ -157,7 +158,16 @@ public final class KontorNode implements AutoCloseable {
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = webhooks.addTo(deployments.deployed());
             var ingress = Ingress.start(
-                    config.http(), deployed, pekko.gateway(), store, PekkoNode.CLOCK, embedder, meters, keys);
+                    config.http(),
+                    deployed,
+                    pekko.gateway(),
+                    store,
+                    PekkoNode.CLOCK,
+                    embedder,
+                    meters,
+                    keys,
+                    links.signatures());
+            links.listening(ingress.port());
             deployments.listen(deployed, webhooks.before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(
@@ -189,10 +199,15 @@ public final class KontorNode implements AutoCloseable {
     }
 
     private static List<Connector> connectors(
-            NodeConfig config, Renderer templates, Embedder embedder, Vendors vendors, NodeWebhooks webhooks) {
+            NodeConfig config,
+            Renderer templates,
+            Embedder embedder,
+            Vendors vendors,
+            NodeWebhooks webhooks,
+            TaskLinks links) {
         var settings = config.connectors();
         var connectors = new ArrayList<>(vendors.connectors());
-        connectors.add(new MailConnector(templates, settings.mail()));
+        connectors.add(new MailConnector(templates, settings.mail(), links.forMails()));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
         connectors.add(webhooks.connector());

@@ -14,6 +14,7 @@ import kontor.sdk.builtin.Task;
 import kontor.sdk.builtin.Task.Complete;
 import kontor.sdk.builtin.Task.Completed;
 import kontor.sdk.spi.Run;
+import kontor.sdk.spi.TaskNotice;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code user.decide} with ordinary steps: a task, a wait, a reminder and a deadline. */
@@ -50,15 +51,9 @@ final class HumanTask {
 
     private static void mail(Task task, String subject) {
         if (task.assignee() != null) {
-            var answers = task.outcomes() == null ? "your answer" : String.join(" or ", task.outcomes());
             send(
                     $.Email.send,
-                    Mail.text(
-                            task.assignee(),
-                            subject,
-                            task.title() + "\n\nAnswer with " + answers + ": POST /db/Task/" + task.id()
-                                    + "/complete {\"outcome\": \"...\"}"
-                                    + (task.due() == null ? "" : "\nPlease answer by " + task.due() + ".")));
+                    Mail.text(task.assignee(), subject, TaskNotice.of(task).recorded()));
         }
     }
 

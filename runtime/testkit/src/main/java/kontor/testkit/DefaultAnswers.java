@@ -11,6 +11,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TaskNotice;
 import kontor.testkit.virtual.Witness.Call;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +54,9 @@ final class DefaultAnswers {
         var subject = mail.path("subject").isTextual()
                 ? mail.get("subject").asText()
                 : mail.path("template").asText();
+        var body = mail.path("body").isTextual() ? mail.get("body").asText() : Json.text(mail.path("data"));
         return composed(
-                subject, mail.path("body").isTextual() ? mail.get("body").asText() : Json.text(mail.path("data")));
+                subject, TaskNotice.in(body).map(notice -> notice.letter(null)).orElse(body));
     }
 
     private static JsonNode composed(@Nullable String subject, String body) {

@@ -156,6 +156,20 @@ final class FlowStage {
         node.operate(run(message).id(), operation);
     }
 
+    /** Lets this many things happen. */
+    void work(int steps) {
+        node.work(steps);
+    }
+
+    /** Cancels the stored runs of a rule, and returns whether one was still open. */
+    boolean cancelAll(String rule) {
+        var operated = join(store.runs(null, rule, 100, null)).items().stream()
+                .map(run -> node.operate(run.id(), Operation.CANCEL))
+                .toList();
+        node.awaitIdle();
+        return operated.stream().anyMatch(one -> one.refused() == null);
+    }
+
     void forget(String guest) {
         assertThat(join(store.forget("Guest", guest))).isInstanceOf(Outcome.Done.class);
     }

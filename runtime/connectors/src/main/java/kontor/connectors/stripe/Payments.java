@@ -33,6 +33,13 @@ final class Payments {
     private final Customers customers;
     private final StripeErrors errors;
 
+    /** An amount in minor units. */
+    private record Charge(long amount, String currency) {
+        boolean is(com.stripe.model.PaymentIntent intent) {
+            return Objects.equals(intent.getAmount(), amount) && currency.equalsIgnoreCase(intent.getCurrency());
+        }
+    }
+
     Payments(StripeClient stripe, StripeErrors errors) {
         this.stripe = stripe;
         this.customers = new Customers(stripe);
@@ -41,9 +48,10 @@ final class Payments {
 
     PaymentIntent pay(NewPaymentIntent request, CallAttempt attempt) throws StripeException, IOException {
         var amount = Money.minor(request.amount(), request.currency());
+        var charge = new Charge(amount, request.currency().strip());
         var named = customers.named(request.customer());
         try {
-            var created = IdempotentCreate.create(attempt, () -> tried(attempt, named, amount), () -> {
+            var created = IdempotentCreate.create(attempt, () -> tried(attempt, named, charge), () -> {
                 var payer = Customers.payer(request.customer(), named);
                 var params = PaymentIntentCreateParams.builder()
                         .setAmount(amount)
@@ -69,29 +77,29 @@ final class Payments {
     }
 
     // The name may by now stand for another customer as well, or for nobody: then everybody's payments are searched.
-    private com.stripe.model.@Nullable PaymentIntent tried(CallAttempt attempt, List<Customer> named, long amount)
+    private com.stripe.model.@Nullable PaymentIntent tried(CallAttempt attempt, List<Customer> named, Charge charge)
             throws StripeException {
         var marks = new Marks(attempt);
         for (var customer : named) {
-            var found = tried(marks, PaymentIntentListParams.builder().setCustomer(customer.getId()), amount);
+            var found = tried(marks, PaymentIntentListParams.builder().setCustomer(customer.getId()), charge);
             if (found != null) {
                 return found;
             }
         }
         return named.isEmpty() && attempt.doubt().isOpen()
-                ? tried(marks, PaymentIntentListParams.builder(), amount)
+                ? tried(marks, PaymentIntentListParams.builder(), charge)
                 : null;
     }
 
-    private com.stripe.model.@Nullable PaymentIntent tried(Marks marks, PaymentIntentListParams.Builder of, long amount)
-            throws StripeException {
+    private com.stripe.model.@Nullable PaymentIntent tried(
+            Marks marks, PaymentIntentListParams.Builder of, Charge charge) throws StripeException {
         return marks.find(
                 stripe.v1().paymentIntents().list(of.setLimit(Marks.PAGE).build()),
                 com.stripe.model.PaymentIntent::getCreated,
                 one -> marks.isOfStep(one.getMetadata())
                         ? wasTried(one)
                         : marks.hasPurpose(one.getMetadata(), one.getCreated())
-                                && Objects.equals(one.getAmount(), amount)
+                                && charge.is(one)
                                 && TAKING.contains(one.getStatus()));
     }
 

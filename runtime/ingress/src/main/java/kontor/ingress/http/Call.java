@@ -125,7 +125,7 @@ public final class Call {
         return variables.getOrDefault("noun", "");
     }
 
-    /** The peer's address. Behind proxies it is that of the last proxy. */
+    /** The caller's address. Behind proxies that {@code http.proxies} does not count, it is that of a proxy. */
     public String remote() {
         return remote;
     }

@@ -67,7 +67,7 @@ public record Reply(int status, List<Field> headers, Content content) {
 
     /** Returns a header's value; null if it is absent. */
     @Nullable
-    String header(HeaderName name) {
+    public String header(HeaderName name) {
         return headers.stream()
                 .filter(field -> field.name().equals(name))
                 .map(Field::value)

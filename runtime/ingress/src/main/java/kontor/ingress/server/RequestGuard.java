@@ -11,6 +11,7 @@ import kontor.ingress.access.Authenticator;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.RateLimiter;
 import kontor.ingress.http.Route;
+import kontor.kernel.access.TaskSignatures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks every request before it reaches a route: its origin, its credential and its rate. */
 public final class RequestGuard {
     /** First path segments under which an unrouted request gets 404 or 405 without a credential, instead of 401. */
-    private static final Set<String> PUBLIC_AREAS = Set.of("health", "api", "console", "");
+    private static final Set<String> PUBLIC_AREAS = Set.of("health", "api", "console", TaskSignatures.AREA, "");
 
     /**
      * First path segments that are not rate-limited here: health has no limit, and {@code /api} is limited by account.
@@ -37,11 +38,22 @@ public final class RequestGuard {
     private final IngressSettings settings;
     private final Authenticator authenticator;
     private final RateLimiter rateLimiter;
+    private final CrossOrigin crossOrigin;
 
     public RequestGuard(IngressSettings settings, RateLimiter rateLimiter, Authenticator authenticator) {
         this.settings = settings;
         this.rateLimiter = rateLimiter;
         this.authenticator = authenticator;
+        this.crossOrigin = new CrossOrigin(settings.customers().origins());
+    }
+
+    CrossOrigin crossOrigin() {
+        return crossOrigin;
+    }
+
+    /** Returns the address of the caller that has sent these headers through a peer. */
+    String address(String peer, Headers headers) {
+        return ClientAddress.of(peer, headers, settings.customers().proxies());
     }
 
     /**
@@ -53,15 +65,18 @@ public final class RequestGuard {
      */
     void check(Call call, String authority, @Nullable Route route) {
         var area = call.path().getFirst();
-        if (area.equals("webhooks")) {
-            // The route checks the signature, so a provider may also come through a tunnel to an open node.
+        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA)) {
+            // The route checks the signature, so its caller may also come through a tunnel to an open node.
             rateLimiter.count(call::remote);
             return;
         }
         var open = authenticator.open();
         if (open) {
             refuseForwarded(call.headers());
-            refuseOtherSites(authority, call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
+            refuseOtherNames(authority);
+            if (!crossOrigin.allows(call)) {
+                refuseOtherSites(call.header(HeaderNames.ORIGIN), call.header(FETCH_SITE));
+            }
         }
         if (route == null ? !PUBLIC_AREAS.contains(area) : route.access().needsCredential()) {
             var principal = authenticator.principal(call.bearerToken(), open);
@@ -88,7 +103,7 @@ public final class RequestGuard {
 
     // A page of another site must not reach an open node through its user's browser, either by a name that resolves to
     // this machine (DNS rebinding) or by a cross-site request.
-    private void refuseOtherSites(String authority, @Nullable String origin, @Nullable String site) {
+    private void refuseOtherNames(String authority) {
         if (!isThisMachine(host(authority))) {
             throw new KontorException(
                     Code.NOT_LOCAL,
@@ -96,6 +111,9 @@ public final class RequestGuard {
                             + " names of this machine, as localhost; configure keys (KONTOR_HTTP_KEYS or http.keys-file) to use another"
                             + " name");
         }
+    }
+
+    private void refuseOtherSites(@Nullable String origin, @Nullable String site) {
         var foreign = (origin != null && !isThisMachine(host(origin.replaceFirst("^[a-z]+://", ""))))
                 || "cross-site".equals(site);
         if (foreign) {

@@ -179,16 +179,27 @@ public final class RequestHandler implements Filter {
         var prologue = request.prologue();
         try {
             var path = UrlPaths.split(prologue.uriPath().rawPath());
-            if (!activeRequests.open() && !path.getFirst().equals("health")) {
+            var query = prologue.query().rawValue();
+            var call = new Call(prologue.method().text(), path, query, request.headers(), body);
+            call.remote(guard.address(request.remotePeer().host(), request.headers()));
+            var routed = answer(call, request.authority());
+            return new RoutedReply(routed.route, guard.crossOrigin().share(call, routed.reply));
+        } catch (RuntimeException e) {
+            return new RoutedReply(NO_ROUTE, Problems.of(e));
+        }
+    }
+
+    private RoutedReply answer(Call call, String authority) {
+        try {
+            if (!activeRequests.open() && !call.path().getFirst().equals("health")) {
                 throw new KontorException(
                         Code.NODE_UNAVAILABLE, "the node is shutting down; send it again, to another one");
             }
-            var query = prologue.query().rawValue();
-            var call = new Call(prologue.method().text(), path, query, request.headers(), body);
-            call.remote(request.remotePeer().host());
+            if (CrossOrigin.isPreflight(call)) {
+                return new RoutedReply(NO_ROUTE, guard.crossOrigin().preflight(call));
+            }
             var match = router.find(call.method(), call.path());
-            guard.check(call, request.authority(), match instanceof Router.Match.Found found ? found.route() : null);
-
+            guard.check(call, authority, match instanceof Router.Match.Found found ? found.route() : null);
             return dispatch(call, match);
         } catch (RuntimeException e) {
             return new RoutedReply(NO_ROUTE, Problems.of(e));

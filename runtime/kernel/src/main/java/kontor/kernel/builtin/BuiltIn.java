@@ -26,6 +26,7 @@ import kontor.sdk.builtin.ApiKey;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Event;
+import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Slack.Post;
 import kontor.sdk.builtin.Task;
 import kontor.sdk.builtin.Usage;
@@ -154,8 +155,11 @@ public final class BuiltIn implements Business {
 
         final Rule invoice = on($.Invoice.create, wanted -> {
             var id = wanted.period() == null ? newId() : invoiceId(wanted.account(), wanted.period());
-            return db.find($.Invoice, id).orElseGet(() -> db.create($.Invoice, Invoicing.invoice(id, wanted)));
+            return db.find($.Invoice, id).orElseGet(() -> store(Invoicing.invoice(id, wanted), wanted.series()));
         });
+
+        final Rule issue = on($.Invoice.issue, wanted -> Numbering.issue(wanted.series(), wanted.draft()))
+                .inOrder();
 
         final Rule charge = on($.Payment.charge, wanted -> Charging.charge(wanted.invoice()));
 
@@ -174,6 +178,12 @@ public final class BuiltIn implements Business {
             for (int day = 0; day < DAYS && !decided.getAsBoolean(); day++) {
                 sleep(days(1));
             }
+        }
+
+        private static Invoice store(Invoice invoice, @Nullable String series) {
+            return series == null
+                    ? db.create($.Invoice, invoice)
+                    : send($.Invoice.issue, new Invoice.Issue(Numbering.series(series), invoice));
         }
 
         private static String invoiceId(String account, String period) {

@@ -6,7 +6,7 @@ import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.send;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.util.Currency;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,8 +35,6 @@ final class Charging {
     /** The provider, or the connector's own validation, rejected the request. */
     static final Set<String> REFUSED = Code.ids(Code.INVALID_AMOUNT, Code.NO_STRIPE_CUSTOMER, Code.STRIPE_REFUSED);
 
-    private static final String CURRENCY = "eur";
-
     private Charging() {}
 
     /** Charges an invoice, unless it is already paid. */
@@ -47,7 +45,8 @@ final class Charging {
             if (invoice.status() != Invoice.Status.OPEN) {
                 throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
             }
-            return take(due(known, wanted(id, invoice.account(), invoice.amount(), id, null)), "Invoice " + id);
+            var wanted = wanted(id, invoice.account(), invoice.amount(), invoice.currency(), id, null);
+            return take(due(known, wanted), "Invoice " + Objects.requireNonNullElse(invoice.reference(), id));
         });
         if (payment.status() == Status.SUCCEEDED && invoice.status() == Invoice.Status.OPEN) {
             db.update($.Invoice, id, $.Invoice.status.to(Invoice.Status.PAID));
@@ -79,7 +78,7 @@ final class Charging {
     /** Charges an order, unless it is already paid. */
     static void process(Payment.Process order) {
         var known = db.find($.Payment, order.order());
-        var wanted = wanted(order.order(), order.customer(), order.amount(), null, order.order());
+        var wanted = wanted(order.order(), order.customer(), order.amount(), order.currency(), null, order.order());
         known.ifPresent(payment -> requireSame(payment, wanted));
         if (known.filter(Charging::settled).isEmpty()) {
             take(due(known, wanted), "Order " + order.order());
@@ -87,21 +86,26 @@ final class Charging {
     }
 
     private static Payment wanted(
-            String id, String account, BigDecimal amount, @Nullable String invoice, @Nullable String order) {
-        return new Payment(id, account, invoice, order, cents(amount), Status.DUE, null, null);
-    }
-
-    static BigDecimal cents(BigDecimal amount) {
-        return amount.setScale(2, RoundingMode.HALF_UP);
+            String id,
+            String account,
+            BigDecimal amount,
+            @Nullable Currency currency,
+            @Nullable String invoice,
+            @Nullable String order) {
+        return new Payment(
+                id, account, invoice, order, Amounts.round(amount, currency), Status.DUE, null, null, currency);
     }
 
     private static void requireSame(Payment payment, Payment wanted) {
         if (payment.order() == null) {
             throw refuse("the payment " + payment.id() + " is for an invoice; an order needs an id of its own");
         }
-        if (settled(payment) && payment.amount().compareTo(wanted.amount()) != 0) {
-            throw refuse("the order " + payment.id() + " is paid already, with " + payment.amount() + " and not "
-                    + wanted.amount());
+        var same = payment.amount().compareTo(wanted.amount()) == 0
+                && Amounts.isSame(payment.currency(), wanted.currency());
+        if (settled(payment) && !same) {
+            throw refuse("the order " + payment.id() + " is paid already, with "
+                    + Amounts.text(payment.amount(), payment.currency()) + " and not "
+                    + Amounts.text(wanted.amount(), wanted.currency()));
         }
     }
 
@@ -120,6 +124,10 @@ final class Charging {
                     + " is not known yet: an earlier run has charged and got no answer; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it charges once");
         }
+        // The update below is the step that runs without a currency have recorded.
+        if (!Objects.equals(known.get().currency(), wanted.currency())) {
+            return db.upsert($.Payment, wanted);
+        }
         return db.update(
                 $.Payment,
                 wanted.id(),
@@ -134,10 +142,11 @@ final class Charging {
         if (payment.amount().signum() == 0) {
             return note(payment, Status.SUCCEEDED, null, null);
         }
+        var currency = Amounts.currency(payment.currency()).getCurrencyCode().toLowerCase(Locale.ROOT);
         try {
             var intent = ScopedValue.where(CallAttempt.PURPOSE, "payment:" + payment.id())
                     .call(() -> api.stripe.createPaymentIntent(
-                            new NewPaymentIntent(payment.amount(), CURRENCY, payment.account(), description)));
+                            new NewPaymentIntent(payment.amount(), currency, payment.account(), description)));
             return note(payment, status(intent.status()), intent.id(), intent.succeeded() ? null : reason(intent));
         } catch (KontorException e) {
             if (NO_PROVIDER.contains(e.code())) {

@@ -7,6 +7,7 @@ import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
+import java.util.Currency;
 import java.util.Objects;
 import java.util.Optional;
 import kontor.kernel.port.CallAttempt;
@@ -31,15 +32,23 @@ final class Refunding {
         if (known.filter(Refunding::settled).isPresent()) {
             return;
         }
-        var amount = Charging.cents(wanted.amount());
-        var refund = due(known, new Refund(id, wanted.order(), amount, Status.DUE, null, null));
+        var refund = due(known, refund(id, wanted, wanted.currency()));
         var payment = db.find($.Payment, wanted.order()).orElse(null);
+        // The payment cannot be read earlier: interrupted runs have recorded their steps in this order.
+        if (wanted.currency() == null && payment != null && payment.currency() != null) {
+            refund = db.upsert($.Refund, refund(id, wanted, payment.currency()));
+        }
         var refused = refusal(refund, payment);
         if (refused != null || payment == null || payment.intent() == null) {
             note(refund, Status.REFUSED, null, refused);
         } else {
             give(refund, payment.intent());
         }
+    }
+
+    private static Refund refund(String id, Refund.Process wanted, @Nullable Currency currency) {
+        return new Refund(
+                id, wanted.order(), Amounts.round(wanted.amount(), currency), Status.DUE, null, null, currency);
     }
 
     private static void requireSame(Refund refund, String order) {
@@ -62,6 +71,9 @@ final class Refunding {
                     + " is not known yet: an earlier run has asked for it and got no answer; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it gives back once");
         }
+        if (!Objects.equals(known.get().currency(), wanted.currency())) {
+            return db.upsert($.Refund, wanted);
+        }
         return db.update(
                 $.Refund,
                 wanted.id(),
@@ -77,6 +89,10 @@ final class Refunding {
         }
         if (payment.intent() == null) {
             return "nothing was taken for the order " + refund.order();
+        }
+        if (!Amounts.isSame(refund.currency(), payment.currency())) {
+            return "a refund in " + refund.currency() + ", but the order " + refund.order() + " was paid in "
+                    + Amounts.currency(payment.currency());
         }
         if (refund.amount().signum() <= 0) {
             return "a refund of " + refund.amount() + "; expected more than nothing";

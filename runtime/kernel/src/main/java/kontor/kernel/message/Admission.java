@@ -11,6 +11,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
+import kontor.sdk.builtin.Invoice;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,12 @@ public final class Admission {
                     "/source",
                     "sources that begin with " + Names.WEBHOOK_SOURCE
                             + " belong to verified webhooks; use another one");
+        }
+        if (verb.shape().type() == Invoice.Issue.class) {
+            throw Refusal.at(
+                    Code.NOT_SENDABLE,
+                    "/type",
+                    inbound.type() + " is sent by the node alone; send Invoice.create with a series");
         }
         if (!verb.external()) {
             throw Refusal.at(

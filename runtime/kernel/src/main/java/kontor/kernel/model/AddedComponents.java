@@ -2,17 +2,24 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.util.StdConverter;
+import java.math.BigDecimal;
+import java.util.Currency;
 import java.util.List;
 import kontor.sdk.StoredFile;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.Refund;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Omits null components that later releases added to connector requests. During a rolling upgrade, a node of the
+ * Omits null components that later releases added to requests of connectors and built-in verbs. During a rolling upgrade, a node of the
  * earlier release compares a request with the recorded one by its JSON text.
  */
 final class AddedComponents {
@@ -51,12 +58,51 @@ final class AddedComponents {
         List<StoredFile> attachments();
     }
 
+    private interface InCurrency {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Currency currency();
+    }
+
+    private interface NewInvoice extends InCurrency {
+        @JsonSerialize(contentConverter = UntaxedItem.class)
+        @Nullable
+        List<Invoice.Item> items();
+
+        @JsonInclude(Include.NON_NULL)
+        Invoice.@Nullable Prices prices();
+
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        BigDecimal roundTo();
+
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String series();
+    }
+
+    // Only in the request: a template needs every component of an invoice's items.
+    private static final class UntaxedItem extends StdConverter<Invoice.Item, Object> {
+        private record Untaxed(
+                String description,
+                BigDecimal amount,
+                @Nullable Long units) {}
+
+        @Override
+        public Object convert(Invoice.Item item) {
+            return item.taxRate() == null ? new Untaxed(item.description(), item.amount(), item.units()) : item;
+        }
+    }
+
     static JsonMapper.Builder omitWhenNull(JsonMapper.Builder mapper) {
         return mapper.addMixIn(StripeApi.NewTransfer.class, Transfer.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)
                 .addMixIn(ShippoApi.NewReturn.class, Return.class)
                 .addMixIn(Email.Mail.class, Attachments.class)
-                .addMixIn(Delivery.class, Attachments.class);
+                .addMixIn(Delivery.class, Attachments.class)
+                .addMixIn(Invoice.Create.class, NewInvoice.class)
+                .addMixIn(Payment.Process.class, InCurrency.class)
+                .addMixIn(Refund.Process.class, InCurrency.class);
     }
 }

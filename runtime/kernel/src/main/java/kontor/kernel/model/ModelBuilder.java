@@ -36,10 +36,12 @@ public final class ModelBuilder {
     private final List<String> businesses = new ArrayList<>();
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
+    private final NumberingWords numbering;
     private Lineage lineage = Lineage.NONE;
 
-    private ModelBuilder(BiFunction<String, Object, String> fingerprint, WebhookWords webhooks) {
-        this.webhooks = webhooks;
+    private ModelBuilder(BiFunction<String, Object, String> fingerprint, Collection<Index> indexes) {
+        this.webhooks = new WebhookWords(indexes);
+        this.numbering = new NumberingWords(indexes);
         this.fingerprint = fingerprint;
     }
 
@@ -62,7 +64,7 @@ public final class ModelBuilder {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> classes,
             BiFunction<String, Object, String> fingerprint) {
-        var builder = new ModelBuilder(fingerprint, new WebhookWords(indexes));
+        var builder = new ModelBuilder(fingerprint, indexes);
         indexes.forEach(builder::vocabulary);
         builder.semanticSearch();
         builder.httpWrites();
@@ -78,7 +80,7 @@ public final class ModelBuilder {
 
     private void vocabulary(Index index) {
         var origin = index.getClass().getPackageName();
-        index.nouns().stream().filter(webhooks::keeps).forEach(noun -> noun(noun, origin));
+        index.nouns().stream().filter(webhooks::keeps).filter(numbering::keeps).forEach(noun -> noun(noun, origin));
         index.verbs().stream().filter(webhooks::keeps).forEach(this::verb);
     }
 
@@ -110,7 +112,7 @@ public final class ModelBuilder {
         var reply = verb instanceof Command<?, ?> command && command.reply().isRecord()
                 ? Shapes.struct(command.reply())
                 : null;
-        var external = !WebhookWords.isInternal(verb.payload());
+        var external = !WebhookWords.isInternal(verb.payload()) && !NumberingWords.isInternal(verb);
         var model = new VerbModel(
                 verb.name(),
                 kind,
@@ -201,7 +203,7 @@ public final class ModelBuilder {
     }
 
     private void rule(String name, String business, Rule rule) {
-        if (!webhooks.keeps(name)) {
+        if (!webhooks.keeps(name) || !numbering.keeps(name)) {
             return;
         }
         var model = switch (rule) {

@@ -33,7 +33,7 @@ final class LayoutReader {
     /** The components of built-in nouns into which rules copy text. Authors cannot annotate them. */
     static final Map<Class<?>, Set<String>> COPIES = Map.of(
             Delivery.class, Set.of("to", "subject", "body", "html", "error", "unsubscribe"),
-            Task.class, Set.of("title", "reason", "data"),
+            Task.class, Set.of("title", "assignee", "reason", "data"),
             Event.class, Set.of("data"));
 
     private static final List<String> ID = List.of("id");

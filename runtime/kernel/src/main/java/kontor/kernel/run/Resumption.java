@@ -17,7 +17,7 @@ import kontor.sdk.spi.Code;
  */
 public final class Resumption implements Trial {
     /**
-     * Earlier fingerprints of built-in rules that take the same steps as today's: those for charging, paying,
+     * Earlier fingerprints of built-in rules that take the same steps as today's: those for invoicing, charging, paying,
      * refunding, mails and Slack. No release retains built-in rules, so an upgrade would otherwise block their interrupted runs.
      */
     private static final Set<String> SAME_STEPS = Set.of(
@@ -25,7 +25,11 @@ public final class Resumption implements Trial {
             "7b8acfccb248541eca1119076df959b2",
             "c75bd2b4967b7906ea7076931d4a3940",
             "d4b8bee7a3e081243f762c6254b09123",
-            "24ca484987c41f92893d3719e6d19042");
+            "24ca484987c41f92893d3719e6d19042",
+            "e9bb54592245a3c61a9d0802c5cc0209",
+            "36532b4e90e5ca6b6cb4d8f61995679e",
+            "43f2c204d1b9b842cc0bfa85e564e21a",
+            "cf186dc015a415ea275d042925ae6a50");
 
     private final Ticket ticket;
     private final RunHost host;

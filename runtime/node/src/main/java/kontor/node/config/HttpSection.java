@@ -24,6 +24,7 @@ final class HttpSection {
                         source.number("http.limits.per-second")),
                 JwtSection.read(source),
                 madeUp,
-                AccessSection.read(source));
+                AccessSection.read(source),
+                CustomerSection.read(source));
     }
 }

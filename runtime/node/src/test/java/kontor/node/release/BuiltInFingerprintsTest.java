@@ -27,12 +27,13 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge 36532b4e90e5ca6b6cb4d8f61995679e
-                            BuiltIn.Billing.invoice e9bb54592245a3c61a9d0802c5cc0209
-                            BuiltIn.Billing.payment 43f2c204d1b9b842cc0bfa85e564e21a
+                            BuiltIn.Billing.charge ae20907b2b2aab5ae0618f7224765586
+                            BuiltIn.Billing.invoice 644362e474bbfd8078df48d50921627c
+                            BuiltIn.Billing.issue 5d0044e40d9315d647c260e779398028
+                            BuiltIn.Billing.payment 32f9ce5b79cb12f8bc42bc453e2b50d7
                             BuiltIn.Billing.pendingPayment 6554cf279d42d7fc23565f8884f4c1d0
                             BuiltIn.Billing.pendingRefund 27aa4c12a03f6c840654931cd3f4cddd
-                            BuiltIn.Billing.refund cf186dc015a415ea275d042925ae6a50
+                            BuiltIn.Billing.refund f2385c5200d975eb5c7c80885e58b5b9
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
@@ -53,6 +54,10 @@ class BuiltInFingerprintsTest {
         "charge, f96a1f1fb596368bad21f96495c39fe6, false",
         "payment, 7b8acfccb248541eca1119076df959b2, false",
         "refund, c75bd2b4967b7906ea7076931d4a3940, false",
+        "invoice, e9bb54592245a3c61a9d0802c5cc0209, false",
+        "charge, 36532b4e90e5ca6b6cb4d8f61995679e, false",
+        "payment, 43f2c204d1b9b842cc0bfa85e564e21a, false",
+        "refund, cf186dc015a415ea275d042925ae6a50, false",
         "charge, 00000000000000000000000000000000, true"
     })
     void anUpgradeBlocksAnInterruptedPaymentOnlyIfItsStepsMayDiffer(String rule, String fingerprint, boolean blocked) {

@@ -1,8 +1,10 @@
 package kontor.sdk.builtin;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import kontor.sdk.Audience;
 import kontor.sdk.Noun;
@@ -91,6 +93,14 @@ public interface Email {
             var more = new ArrayList<>(attachments == null ? List.<StoredFile>of() : attachments);
             more.add(file);
             return new Mail(to, audience, template, subject, body, data, List.copyOf(more));
+        }
+
+        /**
+         * Returns a copy whose template writes money, days and times as this reader expects them. The template sees the
+         * two values as {@code readerLocale} and {@code readerZone}.
+         */
+        public Mail forReader(Locale locale, ZoneId zone) {
+            return with("readerLocale", locale.toLanguageTag()).with("readerZone", zone.getId());
         }
 
         /**

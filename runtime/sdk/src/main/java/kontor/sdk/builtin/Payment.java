@@ -1,6 +1,7 @@
 package kontor.sdk.builtin;
 
 import java.math.BigDecimal;
+import java.util.Currency;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
@@ -8,7 +9,7 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payment of an invoice or an order, in euros.
+ * The payment of an invoice or an order.
  *
  * <p>If no payment provider is configured, the payment stays {@code due} and its error says so; charging it again
  * retries it. A payment that the provider has not decided yet, such as a direct debit, is {@code due} and has an
@@ -18,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param account the payer
  * @param invoice the invoice that is paid
  * @param order the order that is paid
- * @param amount the amount, with two decimal places
+ * @param amount the amount, with as many decimal places as the currency has
  * @param status the status of the payment
  * @param intent the provider's id of the payment
  * @param error the provider's reason for declining it, or the reason why it is still due
+ * @param currency the currency; null for euros
  */
 @Noun(verbs = {"succeeded", "failed", "pending"})
 public record Payment(
@@ -32,7 +34,21 @@ public record Payment(
         BigDecimal amount,
         @Indexed Status status,
         @Nullable String intent,
-        @Nullable String error) {
+        @Nullable String error,
+        @Nullable Currency currency) {
+    /** Creates a payment in euros. */
+    public Payment(
+            String id,
+            String account,
+            @Nullable String invoice,
+            @Nullable String order,
+            BigDecimal amount,
+            Status status,
+            @Nullable String intent,
+            @Nullable String error) {
+        this(id, account, invoice, order, amount, status, intent, error, null);
+    }
+
     /** The status of a payment. */
     public enum Status {
         DUE,
@@ -53,8 +69,18 @@ public record Payment(
      *
      * @param order the order's id
      * @param customer the payer
-     * @param amount the amount to charge
+     * @param amount the amount to charge, which is rounded half up to the currency's minor unit
+     * @param currency the currency; null for euros
      */
     @Verb(value = "process", action = true)
-    public record Process(@Subject String order, String customer, BigDecimal amount) {}
+    public record Process(
+            @Subject String order,
+            String customer,
+            BigDecimal amount,
+            @Nullable Currency currency) {
+        /** Creates a request for a payment in euros. */
+        public Process(String order, String customer, BigDecimal amount) {
+            this(order, customer, amount, null);
+        }
+    }
 }

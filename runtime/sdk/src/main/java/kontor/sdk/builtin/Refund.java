@@ -1,6 +1,7 @@
 package kontor.sdk.builtin;
 
 import java.math.BigDecimal;
+import java.util.Currency;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id of the thing refunded, such as a return, so that it is refunded once
  * @param order the order whose payment is refunded
- * @param amount the amount, with two decimal places
+ * @param amount the amount, with as many decimal places as the currency has
  * @param status the status of the refund
  * @param reference the provider's id of the refund
  * @param error the reason why it was refused or is still due
+ * @param currency the currency of the payment; null for euros
  */
 @Noun(verbs = "pending")
 public record Refund(
@@ -28,7 +30,19 @@ public record Refund(
         BigDecimal amount,
         @Indexed Status status,
         @Nullable String reference,
-        @Nullable String error) {
+        @Nullable String error,
+        @Nullable Currency currency) {
+    /** Creates a refund in euros. */
+    public Refund(
+            String id,
+            String order,
+            BigDecimal amount,
+            Status status,
+            @Nullable String reference,
+            @Nullable String error) {
+        this(id, order, amount, status, reference, error, null);
+    }
+
     /** The status of a refund. */
     public enum Status {
         DUE,
@@ -42,7 +56,17 @@ public record Refund(
      * @param id the id of the thing refunded, such as a return; null for the order's id
      * @param order the order's id
      * @param amount the amount to refund
+     * @param currency its currency, which must be that of the payment; null to take the payment's
      */
     @Verb(value = "process", action = true)
-    public record Process(@Nullable String id, @Subject String order, BigDecimal amount) {}
+    public record Process(
+            @Nullable String id,
+            @Subject String order,
+            BigDecimal amount,
+            @Nullable Currency currency) {
+        /** Creates a request for a refund in the currency of the payment. */
+        public Process(@Nullable String id, String order, BigDecimal amount) {
+            this(id, order, amount, null);
+        }
+    }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A decision that is assigned to a person. A rule creates it with {@code user.decide(...)} and waits; the person
- * answers with {@code POST /db/Task/{id}/complete}.
+ * answers by the link in its mail, in the console, or with {@code POST /db/Task/{id}/complete}.
  *
  * @param id the id
  * @param kind the category of the decision, such as {@code moderation}

@@ -1,9 +1,14 @@
 package kontor.ingress.routes.messages;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import kontor.ingress.access.Keys;
+import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.Call;
+import kontor.ingress.http.PublicPath;
 import kontor.ingress.http.RateLimiter;
+import kontor.ingress.http.Reply;
 import kontor.kernel.model.RuleModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -14,8 +19,17 @@ public final class ApiCallers {
     private final ApiTokens tokens;
     private final RateLimiter rateLimiter;
     private final Predicate<RuleModel> needsAccount;
+    private final List<PublicPath> publicPaths;
+    private final AnonymousLimit anonymous;
 
-    public ApiCallers(ApiTokens tokens, RateLimiter rateLimiter, Predicate<RuleModel> needsAccount) {
+    public ApiCallers(
+            ApiTokens tokens,
+            RateLimiter rateLimiter,
+            Predicate<RuleModel> needsAccount,
+            List<String> publicPaths,
+            AnonymousLimit anonymous) {
+        this.publicPaths = publicPaths.stream().map(PublicPath::parse).toList();
+        this.anonymous = anonymous;
         this.tokens = tokens;
         this.rateLimiter = rateLimiter;
         this.needsAccount = needsAccount;
@@ -25,17 +39,18 @@ public final class ApiCallers {
      * A caller of {@code /api}.
      *
      * @param account the account; null if the token belongs to none
-     * @param token the token's hash
+     * @param token the token's hash; null if a public path is called without one
      */
-    record Caller(@Nullable String account, String token) {
-        /** The scope of the caller's idempotency keys. Callers without an account do not share one. */
+    record Caller(@Nullable String account, @Nullable String token) {
+        /** The scope of the caller's idempotency keys. Only callers without a token share one, which is null. */
+        @Nullable
         String owner() {
             return account == null ? token : account;
         }
     }
 
     /**
-     * Authenticates a caller. Refused with KON-1401 without a token, or with an invalid one if the rule requires an
+     * Authenticates a caller. Refused with KON-1401 without a token unless the path is public, or without a valid one if the rule requires an
      * account, and with KON-1429 over the account's rate limit. Callers without an account share the limit of their
      * address.
      *
@@ -45,7 +60,7 @@ public final class ApiCallers {
         var token = token(call);
         var account = token == null ? null : tokens.account(token);
         rateLimiter.count(() -> account == null ? call.remote() : "/api/" + account);
-        if (token == null) {
+        if (token == null && !isPublic(call)) {
             throw ApiTokens.unauthenticated();
         }
         if (rule == null) {
@@ -53,13 +68,28 @@ public final class ApiCallers {
                     Code.UNHANDLED_REQUEST,
                     "no rule of a loaded business answers " + ApiTokens.CALLED + ", so nothing is behind /api");
         }
+        if (token == null && needsAccount.test(rule)) {
+            throw new KontorException(
+                    Code.NOT_AUTHENTICATED,
+                    "the path is public, but its rule begins with user.authenticate; send Authorization: Bearer <key or JWT>");
+        }
         if (account == null && needsAccount.test(rule)) {
             throw new KontorException(
                     Code.NOT_AUTHENTICATED,
                     "the token belongs to no account: it is wrong, has expired or was deleted; send a valid one as"
                             + " Authorization: Bearer <key or JWT>");
         }
-        return new Caller(account, Keys.hash(token));
+        return new Caller(account, token == null ? null : Keys.hash(token));
+    }
+
+    /** Counts a call of a public path without an account, whatever its token, and returns its refusal if it is one too many. */
+    Optional<Reply> overLimit(Call call, Caller caller) {
+        return caller.account() == null && isPublic(call) ? anonymous.refusal(call) : Optional.empty();
+    }
+
+    private boolean isPublic(Call call) {
+        var path = call.path().subList(1, call.path().size());
+        return publicPaths.stream().anyMatch(one -> one.covers(call.method(), path));
     }
 
     private static @Nullable String token(Call call) {

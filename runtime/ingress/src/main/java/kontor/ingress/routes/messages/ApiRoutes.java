@@ -70,7 +70,10 @@ public final class ApiRoutes {
 
     private Reply call(Call call) {
         var caller = callers.authenticate(call, context.model().answering(ApiTokens.CALLED));
+        return callers.overLimit(call, caller).orElseGet(() -> answer(call, caller));
+    }
 
+    private Reply answer(Call call, ApiCallers.Caller caller) {
         var admitted = context.submitter().submitAndWait(call, message(call, caller));
         return switch (admitted.answer()) {
             case Outcome.Done(var value) -> response(call, value);

@@ -1,0 +1,90 @@
+package kontor.connectors;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kontor.kernel.access.TaskSignatures;
+import kontor.kernel.model.Json;
+import kontor.sdk.KontorException;
+import kontor.sdk.builtin.Delivery;
+import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TaskNotice;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the mails of tasks. Their links are stored unsigned, and are signed as the mail is handed to the server:
+ * otherwise whoever may read deliveries or runs could decide every task. Internal.
+ */
+public final class TaskMails {
+    /** The template with which a business replaces the built-in text. */
+    private static final String TEMPLATE = "kontor-task";
+
+    private static final String AREA = "/" + TaskSignatures.AREA + "/";
+    private static final String UNSIGNED = "/signed-when-sent";
+    private static final Pattern LINK = Pattern.compile(AREA + "([^/\\s]+)" + UNSIGNED);
+
+    private final @Nullable Links links;
+
+    /**
+     * The way in which a node makes links.
+     *
+     * @param address the node's URL for the reader of a mail
+     * @param signatures signs them
+     * @param clock the node's clock
+     * @param storedSigned whether they are signed at once, for a developer who reads mail in the console
+     */
+    public record Links(
+            Supplier<String> address, TaskSignatures signatures, InstantSource clock, boolean storedSigned) {}
+
+    TaskMails(@Nullable Links links) {
+        this.links = links;
+    }
+
+    Templates.Rendered render(TaskNotice notice, String to, String subject, Renderer templates) {
+        var link = links == null ? null : links.address().get() + AREA + notice.task() + UNSIGNED;
+        if (link != null && links != null && links.storedSigned()) {
+            link = sign(link, to, links);
+        }
+        var data = new HashMap<String, @Nullable Object>();
+        data.put("title", notice.title());
+        data.put("answers", notice.answers());
+        data.put("due", notice.due() == null ? null : notice.due().toString());
+        data.put("reminder", !subject.equals(notice.title()));
+        data.put("link", link);
+        try {
+            return templates.render(TEMPLATE, data);
+        } catch (KontorException e) {
+            if (!Code.NO_TEMPLATE.is(e.code())) {
+                throw e;
+            }
+            return new Templates.Rendered(subject, notice.letter(link), null);
+        }
+    }
+
+    /** Returns the delivery with its links signed for its recipient. */
+    Delivery signed(Delivery delivery) {
+        var html = Objects.requireNonNullElse(delivery.html(), "");
+        if (links == null || !(delivery.body().contains(UNSIGNED) || html.contains(UNSIGNED))) {
+            return delivery;
+        }
+        var json = (ObjectNode) Json.of(delivery);
+        for (var part : List.of("body", "html")) {
+            if (json.hasNonNull(part)) {
+                json.put(part, sign(json.get(part).textValue(), delivery.to(), links));
+            }
+        }
+        return Objects.requireNonNull(Json.as(json, Delivery.class));
+    }
+
+    private static String sign(String text, String to, Links links) {
+        var now = links.clock().instant();
+        return LINK.matcher(text)
+                .replaceAll(link -> Matcher.quoteReplacement(
+                        AREA + link.group(1) + "/" + links.signatures().sign(link.group(1), to, now)));
+    }
+}

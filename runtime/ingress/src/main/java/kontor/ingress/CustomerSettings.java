@@ -1,0 +1,31 @@
+package kontor.ingress;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings for callers who are not staff: browsers at {@code /api}, and people who decide a task by its link.
+ *
+ * @param publicUrl the node's URL for them, without a final slash; null if it has none
+ * @param taskLinks how long the link of a task without a deadline is valid; zero if tasks have no links
+ * @param origins the origins whose pages may call {@code /api}, as browsers send them; {@code *} for all
+ * @param publicPaths the paths under {@code /api} that need no token, such as {@code GET /products/*}
+ * @param perMinute the requests per minute for each address that calls without an account; 0 for no limit
+ * @param proxies the number of proxies in front of the node that add to {@code X-Forwarded-For}
+ */
+public record CustomerSettings(
+        @Nullable String publicUrl,
+        Duration taskLinks,
+        List<String> origins,
+        List<String> publicPaths,
+        int perMinute,
+        int proxies) {
+    /** No origins, no public paths and no links. */
+    public static final CustomerSettings NONE = new CustomerSettings(null, Duration.ZERO, List.of(), List.of(), 0, 0);
+
+    public CustomerSettings {
+        origins = List.copyOf(origins);
+        publicPaths = List.copyOf(publicPaths);
+    }
+}

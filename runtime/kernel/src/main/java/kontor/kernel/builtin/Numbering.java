@@ -1,0 +1,89 @@
+package kontor.kernel.builtin;
+
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.refuse;
+import static kontor.sdk.Do.seconds;
+import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.where;
+
+import java.util.regex.Pattern;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.InvoiceNumbering;
+
+/**
+ * Numbers the invoices of a series without gaps.
+ *
+ * <p>A number is taken by the one write that creates its invoice, whose reference is unique. So a run that stops at any
+ * step has taken either both or neither. The series' {@link InvoiceNumbering} follows that write and only says where to
+ * begin; a run that was cancelled in between leaves it behind, and the next run passes over the number.
+ */
+final class Numbering {
+    private static final Pattern SERIES = Pattern.compile("[\\p{L}\\p{Nd}][\\p{L}\\p{Nd}._-]{0,39}");
+
+    private Numbering() {}
+
+    /** Returns the name of a series, or refuses it. */
+    static String series(String name) {
+        if (!SERIES.matcher(name).matches()) {
+            throw refuse("Invoice.create has the series '" + name + "'; expected up to 40 letters, digits, dots,"
+                    + " dashes and underscores, such as 2026 or RE-2026");
+        }
+        return name;
+    }
+
+    /** Stores the draft under the next number. Returns the invoice that has its id, if there is one. */
+    static Invoice issue(String series, Invoice draft) {
+        long number = last(series) + 1;
+        while (true) {
+            var invoice = numbered(draft, series, number);
+            if (db.tryCreate($.Invoice, invoice)) {
+                if (last(series) < number) {
+                    db.upsert($.InvoiceNumbering, new InvoiceNumbering(series, number));
+                }
+                return invoice;
+            }
+            var known = db.find($.Invoice, draft.id());
+            if (known.isPresent()) {
+                return known.get();
+            }
+            number = Math.max(after(series, number), last(series) + 1);
+        }
+    }
+
+    private static long last(String series) {
+        return db.find($.InvoiceNumbering, series).map(InvoiceNumbering::last).orElse(0L);
+    }
+
+    // A reference is also refused while another write only holds its claim, and that write may still fail.
+    private static long after(String series, long refused) {
+        if (db.count($.Invoice, where($.Invoice.reference.is(reference(series, refused)))) > 0) {
+            return refused + 1;
+        }
+        sleep(seconds(1));
+        return refused;
+    }
+
+    private static String reference(String series, long number) {
+        return series + "-" + number;
+    }
+
+    private static Invoice numbered(Invoice draft, String series, long number) {
+        return new Invoice(
+                draft.id(),
+                draft.account(),
+                draft.amount(),
+                draft.items(),
+                draft.status(),
+                draft.period(),
+                draft.currency(),
+                draft.prices(),
+                draft.net(),
+                draft.tax(),
+                draft.taxes(),
+                draft.rounding(),
+                series,
+                number,
+                reference(series, number));
+    }
+}
