@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import org.apache.pekko.actor.Address;
 
@@ -28,6 +29,28 @@ final class Ports {
             return State.CLOSED;
         } catch (IOException e) {
             return State.SILENT;
+        }
+    }
+
+    /** Returns whether a process keeps a connection to this node open. A proxy with nothing behind it closes it. */
+    static boolean isServed(String node) {
+        int colon = node.lastIndexOf(':');
+        try (var socket = new Socket()) {
+            socket.connect(
+                    new InetSocketAddress(node.substring(0, colon), Integer.parseInt(node.substring(colon + 1))),
+                    DESCRIBE_MILLIS);
+            return staysOpen(socket);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean staysOpen(Socket socket) throws IOException {
+        socket.setSoTimeout(DESCRIBE_MILLIS);
+        try {
+            return socket.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException e) {
+            return true;
         }
     }
 

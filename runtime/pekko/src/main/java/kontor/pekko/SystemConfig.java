@@ -29,6 +29,12 @@ final class SystemConfig {
             own.put("pekko.cluster.split-brain-resolver.active-strategy", "lease-majority");
             // No node forms a cluster after this time; it only asks again.
             own.put("pekko.cluster.seed-node-timeout", "2 s");
+        } else if (isFirstSeedBesideAnother(cluster)) {
+            // It forms a second cluster after this time, and a busy node answers late. Seeds that are no members say
+            // so.
+            own.put(
+                    "pekko.cluster.seed-node-timeout",
+                    cluster.patience().multipliedBy(3).dividedBy(4));
         }
         if (cluster.tls() != null) {
             own.putAll(secured(cluster.tls()));
@@ -38,6 +44,12 @@ final class SystemConfig {
                 .withFallback(ConfigFactory.parseResources(SystemConfig.class.getClassLoader(), "kontor-cluster.conf"))
                 .withFallback(ConfigFactory.load("kontor-pekko"))
                 .resolve();
+    }
+
+    private static boolean isFirstSeedBesideAnother(ClusterSettings cluster) {
+        var seeds = cluster.seeds();
+        return seeds.indexOf(cluster.host() + ":" + cluster.port()) == 0
+                && seeds.stream().skip(1).anyMatch(Ports::isServed);
     }
 
     private static Map<String, Object> secured(ClusterSettings.Tls tls) {
