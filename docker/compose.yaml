@@ -57,11 +57,12 @@ services:
       MAX_HEAP_SIZE: 1G
       HEAP_NEWSIZE: 256M
       # In place of lines in cassandra.yaml. The only copy is on the disk before a write is acknowledged, and conditional
-      # writes stay safe when nodes are added.
+      # writes stay safe when nodes are added. Each mutation holds one of concurrent_writes threads until it is synced.
       JVM_EXTRA_OPTS: >-
         -Dcassandra.config.allow_system_properties=true
         -Dcassandra.settings.commitlog_sync=batch
         -Dcassandra.settings.commitlog_sync_period=0ms
+        -Dcassandra.settings.concurrent_writes=128
         -Dcassandra.settings.paxos_variant=v2
     mem_limit: 3g
     stop_grace_period: 60s

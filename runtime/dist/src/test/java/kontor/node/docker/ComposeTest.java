@@ -102,6 +102,7 @@ class ComposeTest {
                         "-Dcassandra.settings.commitlog_sync=batch",
                         // Cassandra does not start with batch and the period of the image's file.
                         "-Dcassandra.settings.commitlog_sync_period=0ms",
+                        "-Dcassandra.settings.concurrent_writes=128",
                         "-Dcassandra.settings.paxos_variant=v2");
     }
 

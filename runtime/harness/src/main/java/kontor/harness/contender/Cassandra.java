@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.harness.report.Figure;
+import kontor.harness.report.Sample;
 import kontor.harness.system.BenchException;
 import kontor.harness.system.Folders;
 import kontor.harness.system.Tools;
@@ -61,7 +63,12 @@ public final class Cassandra implements AutoCloseable {
                     Map.entry("KONTOR_CLUSTER_SEEDS", seeds));
             nodes.add(new Node(build, businesses, Folders.create(folder.resolve("node-" + port)), environment));
         }
-        return Kontor.of(build, nodes, process);
+        return Kontor.of(build, nodes, process).counting(this::counters);
+    }
+
+    private Sample counters() {
+        return new Sample().with(Figure.REQUESTS, (double) server.requests()).with(Figure.MUTATIONS, (double)
+                server.mutations());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import kontor.harness.load.Http;
 import kontor.harness.load.Template;
@@ -26,6 +27,7 @@ public final class Kontor implements Contender {
     private final List<Node> nodes;
     private final List<Http> servers;
     private final @Nullable ProcessHandle store;
+    private Supplier<Sample> storeCounters = Sample::new;
 
     private Kontor(String name, String settings, List<Node> nodes, List<Http> servers, @Nullable ProcessHandle store) {
         this.name = name;
@@ -39,6 +41,12 @@ public final class Kontor implements Contender {
     public static Kontor of(Build build, List<Node> nodes, @Nullable ProcessHandle store) {
         var servers = nodes.stream().map(Node::http).toList();
         return new Kontor(build.name(), build.settings(), nodes, servers, store);
+    }
+
+    /** Adds the counters of a store that is a process of its own to those of the nodes. */
+    Kontor counting(Supplier<Sample> counters) {
+        storeCounters = counters;
+        return this;
     }
 
     /** A node that runs already. */
@@ -95,7 +103,8 @@ public final class Kontor implements Contender {
         // The counter grows only with a collection; later allocations are in the eden space.
         double allocated =
                 metrics.sum("jvm_gc_memory_allocated_bytes_total") + metrics.count("jvm_memory_used_bytes", "Eden");
-        var counters = new Sample()
+        var counters = storeCounters
+                .get()
                 .with(Figure.ALLOCATED, allocated / 1024)
                 .with(Figure.COMMITS, metrics.sum("kontor_journal_records_total"));
         // Cassandra does not say how often it syncs.

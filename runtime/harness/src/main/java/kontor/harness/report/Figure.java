@@ -16,6 +16,8 @@ public enum Figure {
     STORE_CPU("storeCpuMicros", "in store"),
     ALLOCATED("allocatedKilobytes", "allocated KB"),
     COMMITS("commits", "commits"),
+    REQUESTS("storeRequests", "requests"),
+    MUTATIONS("mutations", "mutations"),
     FSYNCS("fsyncs", "fsyncs"),
     FLUSHES("diskFlushes", "disk flushes"),
     WRITTEN("writtenKilobytes", "written KB"),

@@ -66,7 +66,10 @@ public final class CassandraStore extends NodeStore {
         this.ownsSession = ownsSession;
         this.metrics = metrics;
         this.logs = new ShardLogs(
-                new CassandraLog(cql, new EntryApplier(cql, ShardTables.ALL), metrics),
+                new CassandraLog(
+                        cql,
+                        new EntryApplier(cql, ShardTables.ALL, ServerSettings.partitionsPerRequest(session)),
+                        metrics),
                 shard -> new ShardPlans(shard, cql, new EntityPlans(shard, cql, nouns)),
                 BATCH,
                 metrics);

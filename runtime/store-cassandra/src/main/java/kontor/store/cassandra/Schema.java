@@ -74,7 +74,6 @@ final class Schema {
                 throw missing("the keyspace '" + settings.keyspace() + "' does not exist");
             }
             try (var session = Sessions.open(settings, null)) {
-                LOG.info("creating the keyspace {}", settings.keyspace());
                 change(
                         session,
                         "CREATE KEYSPACE IF NOT EXISTS " + settings.keyspace() + " WITH replication = "
@@ -98,8 +97,11 @@ final class Schema {
             if (!settings.createSchema()) {
                 throw missing("the keyspace '" + settings.keyspace() + "' has no tables of a store");
             }
+            Datacenters.refuseSeveral(session, settings);
             meta = createTables(session, settings, shards);
         }
+        Datacenters.warning(session, settings)
+                .ifPresent(warning -> LOG.warn("{}; {}", warning.found(), warning.advice()));
         check(settings, meta, shards);
     }
 
@@ -152,7 +154,7 @@ final class Schema {
                 return meta;
             }
             LOG.info("creating the tables of the keyspace {}", settings.keyspace());
-            ddl().forEach(statement -> change(session, statement));
+            change(session, ddl());
             put(session, "shards", Integer.toString(shards));
             put(session, "format", Integer.toString(FORMAT));
             return meta(session, settings);
@@ -194,6 +196,10 @@ final class Schema {
 
     /** Changes the schema, and waits until all nodes have the change. Blocks. */
     static void change(CqlSession session, String ddl) {
+        change(session, List.of(ddl));
+    }
+
+    private static void change(CqlSession session, List<String> ddl) {
         try {
             new Cql(session).define(ddl).toCompletableFuture().join();
         } catch (CompletionException e) {

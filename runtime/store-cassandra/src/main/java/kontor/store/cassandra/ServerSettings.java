@@ -9,16 +9,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.store.cassandra.cql.Sessions;
+import kontor.store.cassandra.cql.SharedWrites;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Checks the settings of Cassandra's own nodes that the store's guarantees depend on. */
+/** Checks the settings of Cassandra's own nodes that the store's guarantees and speed depend on. */
 public final class ServerSettings {
-    private static final String READ =
-            "SELECT name, value FROM system_views.settings WHERE name IN ('paxos_variant', 'commitlog_sync')";
+    private static final String READ = "SELECT name, value FROM system_views.settings"
+            + " WHERE name IN ('paxos_variant', 'commitlog_sync', 'concurrent_writes')";
+    private static final String SYNC = "SELECT value FROM system_views.settings WHERE name = 'commitlog_sync'";
+    private static final int ADVISED_WRITERS = 128;
+    // A hundred windows a second, and seven mutations an event.
+    private static final int EVENTS_PER_WRITER = 14;
+    private static final int PARTITIONS_WITH_GROUP = 3;
+    private static final Logger LOG = LoggerFactory.getLogger(ServerSettings.class);
 
     private ServerSettings() {}
 
     /**
-     * A setting that weakens a guarantee, or could not be read.
+     * A setting that weakens a guarantee, limits the rate, or could not be read.
      *
      * @param found the finding, and the node that it concerns
      * @param advice the remedy
@@ -31,7 +40,9 @@ public final class ServerSettings {
      */
     public static List<Warning> check(CassandraSettings settings) {
         try (var session = Sessions.open(settings, null)) {
-            return check(session, settings.datacenter());
+            var warnings = new ArrayList<>(check(session, settings.datacenter()));
+            Datacenters.warning(session, settings).ifPresent(warnings::add);
+            return warnings;
         }
     }
 
@@ -40,6 +51,22 @@ public final class ServerSettings {
                 .filter(node -> datacenter.equals(node.getDatacenter()))
                 .flatMap(node -> checkNode(session, node).stream())
                 .toList();
+    }
+
+    /**
+     * Returns how many partitions should share a request. A coordinator writes them one after the other, and with
+     * {@code commitlog_sync: group} each waits for a window of its own. Blocks.
+     */
+    static int partitionsPerRequest(CqlSession session) {
+        try {
+            var row = session.execute(SYNC).one();
+            return row != null && "group".equals(row.getString(0))
+                    ? PARTITIONS_WITH_GROUP
+                    : SharedWrites.MAX_PARTITIONS;
+        } catch (DriverException e) {
+            LOG.debug("commitlog_sync cannot be read; it may be group", e);
+            return PARTITIONS_WITH_GROUP;
+        }
     }
 
     private static List<Warning> checkNode(CqlSession session, Node node) {
@@ -69,9 +96,17 @@ public final class ServerSettings {
         if ("periodic".equals(values.get("commitlog_sync"))) {
             warnings.add(new Warning(
                     node + " has commitlog_sync periodic: it acknowledges writes that a crash can lose",
-                    "in cassandra.yaml set commitlog_sync: group and commitlog_sync_group_window: 10ms, and remove"
-                            + " commitlog_sync_period, with which Cassandra would not start; unless there are three copies that"
-                            + " never fail together"));
+                    "in cassandra.yaml set commitlog_sync: group, commitlog_sync_group_window: 10ms and"
+                            + " concurrent_writes: " + ADVISED_WRITERS + ", and remove commitlog_sync_period, with which"
+                            + " Cassandra would not start; unless there are three copies that never fail together"));
+        }
+        int writers = Integer.parseInt(values.getOrDefault("concurrent_writes", "0"));
+        if ("group".equals(values.get("commitlog_sync")) && writers < ADVISED_WRITERS) {
+            warnings.add(new Warning(
+                    node + " has commitlog_sync group and concurrent_writes " + writers + ": each mutation holds a"
+                            + " thread for the window, so 10 ms allow about " + EVENTS_PER_WRITER * writers
+                            + " events a second, on any hardware",
+                    "in cassandra.yaml set concurrent_writes: " + ADVISED_WRITERS));
         }
         return warnings;
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,21 @@ final class ServerSettingsTest {
     }
 
     @Test
+    void fewWritersAreWarnedOfOnlyWithAGroupWindow() {
+        assertThat(writers("group", "32"))
+                .singleElement()
+                .asString()
+                .contains("concurrent_writes 32", "set concurrent_writes: 128");
+        assertThat(writers("group", "128")).isEmpty();
+        assertThat(writers("batch", "32")).isEmpty();
+    }
+
+    private static List<ServerSettings.Warning> writers(String sync, String count) {
+        return ServerSettings.warnings(
+                "db-1", Map.of("paxos_variant", "v2", "commitlog_sync", sync, "concurrent_writes", count));
+    }
+
+    @Test
     void aCassandraStartsWithItsStockSettingsChangedAsAdvised(@TempDir Path folder) throws IOException {
         var advice =
                 ServerSettings.warnings("db-1", Map.of("paxos_variant", "v1", "commitlog_sync", "periodic")).stream()
@@ -63,6 +79,12 @@ final class ServerSettingsTest {
             server.start(asFlags(settings));
 
             assertThat(settings).containsEntry("commitlog_sync", "group").containsEntry("paxos_variant", "v2");
+            var client = CassandraSettings.of(List.of(server.address()), CassandraServer.DATACENTER, Keyspace.NAME);
+            try (var session = Sessions.open(client, null)) {
+                assertThat(ServerSettings.check(session, CassandraServer.DATACENTER))
+                        .isEmpty();
+                assertThat(ServerSettings.partitionsPerRequest(session)).isEqualTo(3);
+            }
         }
     }
 

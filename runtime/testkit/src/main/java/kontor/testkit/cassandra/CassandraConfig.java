@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The configuration of a Cassandra for tests: little memory, and everything on loopback. */
 final class CassandraConfig {
+    /** The file that names a server's datacenter. */
+    static final String RACK_FILE = "cassandra-rackdc.properties";
+
     static final String LOGBACK = """
             <configuration>
               <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
@@ -23,7 +26,7 @@ final class CassandraConfig {
             initial_token: "TOKEN"
             auto_bootstrap: false
             partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-            endpoint_snitch: SimpleSnitch
+            endpoint_snitch: GossipingPropertyFileSnitch
             seed_provider:
               - class_name: org.apache.cassandra.locator.SimpleSeedProvider
                 parameters:
@@ -131,6 +134,17 @@ final class CassandraConfig {
                 : yaml + GUARDED.replace("KEYS", guard.keyStore().toString()).replace("PASSWORD", guard.password());
     }
 
+    /** Returns the further options of a server that takes the place of a dead one. */
+    static List<String> replacing(CassandraServer.Place dead) {
+        return List.of(
+                "-Dcassandra.replace_address_first_boot=127.0.0.1:" + dead.storagePort(),
+                "-Dcassandra.config.allow_system_properties=true",
+                "-Dcassandra.settings.auto_bootstrap=true",
+                // It must have heard of all other servers before it fetches data. The defaults take minutes.
+                "-Dcassandra.ring_delay_ms=15000",
+                "-Dcassandra.broadcast_interval_ms=1000");
+    }
+
     /** Returns the options of Cassandra's JVM. */
     static List<String> jvm(Path folder, int jmxPort) {
         var options = new ArrayList<String>();
@@ -151,6 +165,8 @@ final class CassandraConfig {
                 "-Djava.io.tmpdir=" + folder.resolve("tmp"),
                 "-Djna.tmpdir=" + folder.resolve("tmp"),
                 "-Dcassandra.config=" + folder.resolve("conf/cassandra.yaml").toUri(),
+                "-Dcassandra-rackdc.properties="
+                        + folder.resolve("conf").resolve(RACK_FILE).toUri(),
                 "-Dlogback.configurationFile=" + folder.resolve("conf/logback.xml"),
                 "-Dcassandra.storagedir=" + folder.resolve("data"),
                 "-Dcassandra.logdir=" + folder,

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -55,8 +56,8 @@ public final class CassandraServer implements AutoCloseable {
     private @Nullable ProcessHandle server;
     private int jmxPort;
 
-    /** A server's ports, for clients and for other servers; the port of its ring's first server; and its token. */
-    record Place(int port, int storagePort, int seedPort, long token) {}
+    /** A server's ports, for clients and for other servers; the port of its ring's first server; its token and datacenter. */
+    record Place(int port, int storagePort, int seedPort, long token, String datacenter) {}
 
     /**
      * Access control: clients connect with TLS and log in, initially as {@code cassandra} with the password
@@ -85,7 +86,7 @@ public final class CassandraServer implements AutoCloseable {
         private static CassandraServer begin() {
             int running = Integer.getInteger("kontor.cassandra.port", 0);
             if (running > 0) {
-                return new CassandraServer(Path.of(""), new Place(running, 0, 0, 0), null);
+                return new CassandraServer(Path.of(""), new Place(running, 0, 0, 0, DATACENTER), null);
             }
             try {
                 var folder = Files.createTempDirectory("kontor-cassandra");
@@ -109,13 +110,19 @@ public final class CassandraServer implements AutoCloseable {
 
     /** Creates a ring of servers, each with its own data folder. The caller starts them, in order. */
     public static List<CassandraServer> ring(Path folder, int count, @Nullable Guard guard) {
+        return ring(folder, Collections.nCopies(count, DATACENTER), guard);
+    }
+
+    /** Creates a ring with a server for each of these names of datacenters. The caller starts them, in order. */
+    public static List<CassandraServer> ring(Path folder, List<String> datacenters, @Nullable Guard guard) {
+        int count = datacenters.size();
         int seed = FreePorts.one();
         var ring = new ArrayList<CassandraServer>();
         for (int i = 0; i < count; i++) {
             var own = count == 1 ? folder : folder.resolve("cassandra-" + i);
             // Each server has an equal share of the tokens.
             long token = i * (Long.MAX_VALUE / count * 2);
-            var place = new Place(FreePorts.one(), i == 0 ? seed : FreePorts.one(), seed, token);
+            var place = new Place(FreePorts.one(), i == 0 ? seed : FreePorts.one(), seed, token, datacenters.get(i));
             ring.add(new CassandraServer(own, place, guard));
         }
         return ring;
@@ -156,11 +163,23 @@ public final class CassandraServer implements AutoCloseable {
         return Objects.requireNonNull(server);
     }
 
+    /**
+     * Starts a server with other ports and an empty folder in place of this one, which must be dead and not the first of
+     * its ring. Returns it when it has fetched its data from the others.
+     */
+    public CassandraServer replace(Path empty) {
+        var fresh = new Place(FreePorts.one(), FreePorts.one(), place.seedPort(), place.token(), place.datacenter());
+        var successor = new CassandraServer(empty, fresh, guard);
+        successor.start(CassandraConfig.replacing(place));
+        return successor;
+    }
+
     private void launch(List<String> flags) throws IOException {
         for (var part : List.of("conf", "data", "tmp")) {
             Files.createDirectories(folder.resolve(part));
         }
         Files.writeString(conf("cassandra.yaml"), CassandraConfig.yaml(folder, place, guard));
+        Files.writeString(conf(CassandraConfig.RACK_FILE), "dc=" + place.datacenter() + "\nrack=rack1\n");
         Files.writeString(conf("logback.xml"), CassandraConfig.LOGBACK);
         var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, "sh"));
         command.add(Jdk17.java().toString());
@@ -186,11 +205,26 @@ public final class CassandraServer implements AutoCloseable {
      * @param attribute an attribute of that MBean, such as {@code TombstoneFailureThreshold}
      */
     public Object set(String bean, String attribute, Object value) {
-        return manage(bean, (beans, name) -> {
+        return manage("db:type=" + bean, (beans, name) -> {
             var before = beans.getAttribute(name, attribute);
             beans.setAttribute(name, new Attribute(attribute, value));
             return before;
         });
+    }
+
+    /** Returns the number of requests that the server has answered since its start. */
+    public long requests() {
+        return completedTasks("ThreadPools,path=transport,scope=Native-Transport-Requests");
+    }
+
+    /** Returns the number of mutations that the server has written to its commit log since its start. */
+    public long mutations() {
+        return completedTasks("CommitLog");
+    }
+
+    private long completedTasks(String type) {
+        return manage(
+                "metrics:name=CompletedTasks,type=" + type, (beans, name) -> (Long) beans.getAttribute(name, "Value"));
     }
 
     private interface Management<T> {
@@ -204,8 +238,7 @@ public final class CassandraServer implements AutoCloseable {
         }
         var url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
         try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
-            return action.apply(
-                    connector.getMBeanServerConnection(), new ObjectName("org.apache.cassandra.db:type=" + bean));
+            return action.apply(connector.getMBeanServerConnection(), new ObjectName("org.apache.cassandra." + bean));
         } catch (IOException | JMException e) {
             throw new IllegalStateException("the MBean " + bean + " of Cassandra has refused", e);
         }
@@ -214,7 +247,7 @@ public final class CassandraServer implements AutoCloseable {
     // Cassandra reads these tables at startup, before the commit log. The tests' own tables and the Paxos state stay in
     // the commit log only.
     private void flushSchema() {
-        manage("StorageService", (beans, name) -> {
+        manage("db:type=StorageService", (beans, name) -> {
             String[] signature = {String.class.getName(), String[].class.getName()};
             beans.invoke(name, "forceKeyspaceFlush", new Object[] {"system_schema", new String[0]}, signature);
             String[] tables = {"local", "peers", "peers_v2", "IndexInfo"};

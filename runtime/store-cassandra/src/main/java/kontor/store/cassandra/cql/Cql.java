@@ -23,9 +23,11 @@ import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
 import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
 import com.datastax.oss.driver.api.core.servererrors.ServerError;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,11 +35,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends statements to Cassandra. Statements are prepared once and run at QUORUM; conditional ones at SERIAL and QUORUM.
@@ -50,12 +56,14 @@ public final class Cql {
     // A replica's failure reason, as numbered by the native protocol.
     private static final int READ_TOO_MANY_TOMBSTONES = 1;
 
+    private static final Logger LOG = LoggerFactory.getLogger(Cql.class);
     private static final ConsistencyLevel QUORUM = DefaultConsistencyLevel.QUORUM;
     private static final ConsistencyLevel SERIAL = DefaultConsistencyLevel.SERIAL;
-    private static final Executor CALLBACKS = Executors.newVirtualThreadPerTaskExecutor();
+    static final Executor CALLBACKS = Executors.newVirtualThreadPerTaskExecutor();
 
     private final CqlSession session;
     private final ConcurrentHashMap<String, CompletionStage<PreparedStatement>> prepared = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, SharedReads> sharedReads = new ConcurrentHashMap<>();
 
     public Cql(CqlSession session) {
         this.session = session;
@@ -100,6 +108,15 @@ public final class Cql {
         return execute(cql, values, QUORUM).thenCompose(rows -> collect(rows, new ArrayList<>()));
     }
 
+    /**
+     * Returns the rows of some small partitions, with requests that concurrent callers share and that begin after this call.
+     *
+     * @param cql a query that selects the partition key first, and ends with that key's {@code IN ?}
+     */
+    public CompletionStage<List<Row>> partitions(String cql, Collection<?> keys) {
+        return sharedReads.computeIfAbsent(cql, _ -> new SharedReads(this, cql)).read(keys);
+    }
+
     /** Returns the first page of rows; {@link #next} fetches the following one. */
     public CompletionStage<AsyncResultSet> page(String cql, int size, @Nullable Object... values) {
         return bound(cql, values)
@@ -126,13 +143,31 @@ public final class Cql {
         return execute(statement);
     }
 
-    /** Runs a schema change, which is slow, and waits until all live nodes have it. */
-    public CompletionStage<Void> define(String cql) {
+    /**
+     * Runs schema changes in order, and logs its progress. Completes when all live nodes and the session's metadata have
+     * them.
+     */
+    public CompletionStage<Void> define(List<String> changes) {
+        var number = new AtomicInteger();
+        return Parallel.each(changes, 1, change -> {
+                    LOG.info("schema change {} of {}: {}", number.incrementAndGet(), changes.size(), title(change));
+                    return define(change);
+                })
+                .thenCompose(_ -> onVirtualThread(session.refreshSchemaAsync()))
+                .thenAccept(_ -> {});
+    }
+
+    private CompletionStage<Void> define(String cql) {
         return execute(SimpleStatement.newInstance(cql).setIdempotent(false).setTimeout(Duration.ofMinutes(2)))
                 .thenCompose(done -> {
                     var node = done.getExecutionInfo().getCoordinator();
                     return node == null ? CompletableFuture.completedStage(null) : SchemaAgreement.await(this, node);
                 });
+    }
+
+    // Without columns and options.
+    private static String title(String change) {
+        return change.replace(" IF NOT EXISTS", "").split("\\(| WITH ", 2)[0].strip();
     }
 
     /** Fetches the next page. */
@@ -153,7 +188,7 @@ public final class Cql {
                 : CompletableFuture.completedStage(null);
     }
 
-    private static <T> CompletionStage<T> onVirtualThread(CompletionStage<T> response) {
+    static <T> CompletionStage<T> onVirtualThread(CompletionStage<T> response) {
         return response.handleAsync(
                         (answer, failure) -> failure == null
                                 ? CompletableFuture.completedStage(answer)
@@ -226,6 +261,14 @@ public final class Cql {
     public static boolean lacksIndex(Throwable failure) {
         var known = failure(failure);
         return Code.CASSANDRA_UNREACHABLE.is(known.code()) && known.getCause() instanceof ReadFailureException;
+    }
+
+    /** Returns whether a request may have failed for one of its statements or keys, and not for want of an answer. */
+    static boolean mayBeCausedByContent(Throwable failure) {
+        var known = failure(failure);
+        return !Code.CASSANDRA_UNREACHABLE.is(known.code())
+                || known.getCause() instanceof ReadFailureException
+                || known.getCause() instanceof WriteFailureException;
     }
 
     private static boolean isTransient(Throwable cause) {

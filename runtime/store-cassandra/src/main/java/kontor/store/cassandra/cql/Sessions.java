@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.ssl.ProgrammaticSslEngineFactory;
 import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
 import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
@@ -13,7 +14,10 @@ import java.net.UnknownHostException;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import kontor.sdk.KontorException;
@@ -93,7 +97,7 @@ public final class Sessions {
                     new ProgrammaticSslEngineFactory(tls(settings), null, settings.tls() == Tls.ON));
         }
         try {
-            return builder.build();
+            return inDatacenter(builder.build(), settings.datacenter());
         } catch (AllNodesFailedException e) {
             throw new KontorException(
                     Code.CASSANDRA_NOT_CONNECTED,
@@ -102,6 +106,23 @@ public final class Sessions {
                             + " credentials",
                     e);
         }
+    }
+
+    // The driver would use no node, and every request would fail as if Cassandra were down.
+    private static CqlSession inDatacenter(CqlSession session, String datacenter) {
+        var found = session.getMetadata().getNodes().values().stream()
+                .map(Node::getDatacenter)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!found.contains(datacenter)) {
+            session.close();
+            throw new KontorException(
+                    Code.CASSANDRA_NOT_CONNECTED,
+                    "Cassandra has no datacenter '" + datacenter + "', only " + found
+                            + ". Set store.cassandra.datacenter (KONTOR_CASSANDRA_DATACENTER) to one name:"
+ + " a store lives in one datacenter");
+        }
+        return session;
     }
 
     private static List<String> reasons(AllNodesFailedException failure) {
@@ -150,6 +171,8 @@ public final class Sessions {
                 // A schema change returns once the driver's metadata has it; the driver waits this long for further
                 // changes.
                 .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(10))
+                // The driver would wait for gossip after each schema change; SchemaAgreement asks the nodes themselves.
+                .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, Duration.ZERO)
                 // A node that is back is used again within seconds.
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, Duration.ofMillis(500))
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(5))

@@ -103,7 +103,7 @@ public final class NounTables extends Nouns<NounTable> {
     private static CompletionStage<NounTables> createMissing(Cql cql, Collection<NounModel> models) {
         return read(cql).thenCompose(known -> {
             var tables = of(models, known);
-            return Parallel.each(tables.statements, 1, cql::define)
+            return cql.define(tables.statements)
                     .thenCompose(_ -> tables.recordColumns(cql))
                     .thenApply(_ -> tables);
         });

@@ -92,12 +92,10 @@ public final class VectorColumns {
     private CompletionStage<Void> create(NounTable table, int length) {
         var relation = Cql.quoted(table.relation());
         var column = Cql.quoted(name(length));
-        return new SchemaLock(cql)
-                .withLock(() -> cql.define("ALTER TABLE " + relation + " ADD IF NOT EXISTS " + column
-                                + " vector<float, " + length + ">")
-                        .thenCompose(_ -> cql.define("CREATE INDEX IF NOT EXISTS "
-                                + NounTables.indexName(table.relation(), name(length)) + " ON " + relation + "("
-                                + column
-                                + ") USING 'sai' WITH OPTIONS = {'similarity_function': 'dot_product'}")));
+        var changes = List.of(
+                "ALTER TABLE " + relation + " ADD IF NOT EXISTS " + column + " vector<float, " + length + ">",
+                "CREATE INDEX IF NOT EXISTS " + NounTables.indexName(table.relation(), name(length)) + " ON " + relation
+                        + "(" + column + ") USING 'sai' WITH OPTIONS = {'similarity_function': 'dot_product'}");
+        return new SchemaLock(cql).withLock(() -> cql.define(changes));
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.SharedWrites;
 import kontor.store.cassandra.log.LogStorage.Checkpoint;
 import kontor.store.cassandra.log.LogStorage.Owner;
 import org.slf4j.Logger;
@@ -37,10 +38,13 @@ public final class CassandraLog implements LogStorage {
     static final int MAX_BYTES = 6 * 1024 * 1024;
     // Entries may be a megabyte each.
     private static final int PAGE = 8;
+    // More rarely fit, and Cassandra would write them one after the other.
+    private static final int ENTRIES_PER_REQUEST = 3;
     private static final Logger LOG = LoggerFactory.getLogger(CassandraLog.class);
     private static final SecureRandom IDS = new SecureRandom();
 
     private final Cql cql;
+    private final SharedWrites appends;
     private final EntryApplier applier;
     private final CassandraMetrics metrics;
     private final Map<Integer, EpochClaim> claims = new ConcurrentHashMap<>();
@@ -56,6 +60,7 @@ public final class CassandraLog implements LogStorage {
 
     public CassandraLog(Cql cql, EntryApplier applier, CassandraMetrics metrics) {
         this.cql = cql;
+        this.appends = new SharedWrites(cql, ENTRIES_PER_REQUEST);
         this.applier = applier;
         this.metrics = metrics;
     }
@@ -93,8 +98,8 @@ public final class CassandraLog implements LogStorage {
     }
 
     private CompletionStage<Owner> stored(int shard) {
-        return cql.first("SELECT epoch, firsts FROM k_owner WHERE shard = ?", shard)
-                .thenApply(row -> row.map(CassandraLog::owner).orElse(Owner.NONE));
+        return cql.partitions("SELECT shard, epoch, firsts FROM k_owner WHERE shard IN ?", List.of(shard))
+                .thenApply(rows -> rows.isEmpty() ? Owner.NONE : owner(rows.getFirst()));
     }
 
     private static Owner withoutId(Owner stored) {
@@ -191,13 +196,14 @@ public final class CassandraLog implements LogStorage {
         metrics.commitStarted(entry.shard(), bytes.length);
         return tracked(
                 entry.shard(),
-                cql.run(
-                        "INSERT INTO k_log (shard, bucket, sequence, epoch, entry) VALUES (?, ?, ?, ?, ?)",
-                        entry.shard(),
-                        bucket(entry.sequence()),
-                        entry.sequence(),
-                        entry.epoch(),
-                        ByteBuffer.wrap(bytes)));
+                cql.bound(
+                                "INSERT INTO k_log (shard, bucket, sequence, epoch, entry) VALUES (?, ?, ?, ?, ?)",
+                                entry.shard(),
+                                bucket(entry.sequence()),
+                                entry.sequence(),
+                                entry.epoch(),
+                                ByteBuffer.wrap(bytes))
+                        .thenCompose(insert -> appends.write(List.of(insert))));
     }
 
     /** Returns the refusal of a write that is too large. */

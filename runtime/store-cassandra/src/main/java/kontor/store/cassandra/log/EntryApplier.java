@@ -1,22 +1,15 @@
 package kontor.store.cassandra.log;
 
-import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
-import com.datastax.oss.driver.api.core.cql.BatchStatement;
-import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.data.CqlVector;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,33 +17,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.SharedWrites;
 import kontor.store.cassandra.log.CqlChange.Cell;
 import kontor.store.cassandra.log.CqlChange.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the changes of log entries to the tables. Each change has the timestamp of its place in the entry. The
- * changes of a partition are sent together, so a reader sees all of them or none. Partitions are written in parallel,
- * and small ones share a request.
+ * Applies the changes of log entries to the tables. Each change has the timestamp of its place in the entry. The entries
+ * of different shards share requests and mutations ({@link SharedWrites}).
  *
  * <p>A column that a change omits is left unchanged. There is one statement for each table and kind of change, with all
  * columns seen so far, so a noun with many optional fields does not need one for each combination.
  */
 public final class EntryApplier {
-    // A batch for one partition is one mutation. Cassandra accepts up to half a commit log segment: 16 MiB by default.
-    private static final int BATCH_BYTES = 1024 * 1024;
-    private static final int BATCH_CHANGES = 1_000;
-    private static final int CELL_BYTES = 16;
-    // Cassandra logs a warning for a multi-partition batch that is larger, or spans more than ten partitions.
-    private static final int SHARED_BYTES = 4 * 1024;
-    private static final int SHARED_PARTITIONS = 10;
-
     private final Cql cql;
     private final Set<String> shardTables;
-    private final ConcurrentHashMap<StatementKey, Set<String>> columns = new ConcurrentHashMap<>();
+    private final SharedWrites ofEntities;
+    private final SharedWrites ofShards;
+    private final ConcurrentHashMap<StatementKey, Template> templates = new ConcurrentHashMap<>();
 
     /** Identifies the changes that one statement can apply. */
     private record StatementKey(String table, Kind kind, List<String> key) {
@@ -59,13 +47,29 @@ public final class EntryApplier {
         }
     }
 
-    /** A statement, and the indexes of its bind markers, from 0. */
-    private record Prepared(PreparedStatement statement, Map<String, Integer> indexes, int timestampIndex) {}
+    /** A statement that sets these columns, and the indexes of its bind markers, from 0. */
+    private record Template(String text, List<String> columns, Map<String, Integer> indexes, int timestampIndex) {
+        static Template of(StatementKey key, Stream<String> columns) {
+            var sorted = columns.distinct().sorted().toList();
+            return new Template(statement(key, sorted), sorted, places(key, sorted), stamp(key, sorted));
+        }
+
+        boolean sets(List<Cell> cells) {
+            return cells.stream().allMatch(cell -> indexes.containsKey(cell.column()));
+        }
+    }
 
     /** The changes of {@code shardTables} are applied after all others. */
     public EntryApplier(Cql cql, Set<String> shardTables) {
+        this(cql, shardTables, SharedWrites.MAX_PARTITIONS);
+    }
+
+    /** Creates an applier whose requests have at most this many partitions. */
+    public EntryApplier(Cql cql, Set<String> shardTables, int partitions) {
         this.cql = cql;
         this.shardTables = shardTables;
+        this.ofEntities = new SharedWrites(cql, partitions);
+        this.ofShards = new SharedWrites(cql, partitions);
     }
 
     /** Applies an entry, and completes when a quorum has its changes. Fails as {@link Cql} does. */
@@ -73,7 +77,7 @@ public final class EntryApplier {
         return applyOnce(entry).exceptionallyCompose(failure -> {
             // The statement may name a column that has been dropped since it was prepared.
             if (Cql.failure(failure).getCause() instanceof InvalidQueryException) {
-                columns.clear();
+                templates.clear();
                 return applyOnce(entry);
             }
             return CompletableFuture.failedStage(Cql.failure(failure));
@@ -82,50 +86,40 @@ public final class EntryApplier {
 
     // Entities first: a reader that sees that a run has ended must find the run's writes.
     private CompletionStage<Void> applyOnce(LogEntry entry) {
-        return prepare(entry.changes())
-                .thenCompose(prepared ->
-                        send(batches(entry, prepared, false)).thenCompose(_ -> send(batches(entry, prepared, true))));
+        return bind(entry, false)
+                .thenCompose(ofEntities::write)
+                .thenCompose(_ -> bind(entry, true))
+                .thenCompose(ofShards::write);
     }
 
-    private CompletionStage<Void> send(List<Statement<?>> batches) {
-        return all(batches.stream()
-                .map(batch -> cql.execute(batch).thenAccept(_ -> {}))
-                .toList());
-    }
-
-    private static CompletionStage<Void> all(List<CompletionStage<Void>> stages) {
-        return CompletableFuture.allOf(
-                stages.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
+    private CompletionStage<List<BoundStatement>> bind(LogEntry entry, boolean ofShard) {
+        var bound = new ArrayList<CompletableFuture<BoundStatement>>();
+        long next = entry.writeTimestamp();
+        for (var change : entry.changes()) {
+            long timestamp = next++;
+            if (shardTables.contains(change.table()) == ofShard) {
+                var template = template(change);
+                bound.add(cql.prepared(template.text())
+                        .thenApply(prepared -> bound(prepared, template, change, timestamp))
+                        .toCompletableFuture());
+            }
+        }
+        return CompletableFuture.allOf(bound.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> bound.stream().map(CompletableFuture::join).toList());
     }
 
     // --- statements
 
-    private CompletionStage<Map<StatementKey, Prepared>> prepare(List<CqlChange> changes) {
-        var needed = new LinkedHashMap<StatementKey, Set<String>>();
-        for (var change : changes) {
-            needed.computeIfAbsent(StatementKey.of(change), _ -> new LinkedHashSet<>())
-                    .addAll(names(change.cells()));
-        }
-        var found = new ConcurrentHashMap<StatementKey, Prepared>();
-        var stages = new ArrayList<CompletionStage<Void>>();
-        needed.forEach((statementKey, cells) -> {
-            var all = columns.merge(statementKey, Set.copyOf(cells), EntryApplier::union);
-            var indexes = places(statementKey, all.stream().sorted().toList());
-            stages.add(cql.prepared(
-                            statement(statementKey, all.stream().sorted().toList()))
-                    .thenAccept(statement ->
-                            found.put(statementKey, new Prepared(statement, indexes, stamp(statementKey, all)))));
-        });
-        return all(stages).thenApply(_ -> found);
-    }
-
-    private static Set<String> union(Set<String> before, Set<String> more) {
-        if (before.containsAll(more)) {
-            return before;
-        }
-        var all = new LinkedHashSet<>(before);
-        all.addAll(more);
-        return Set.copyOf(all);
+    private Template template(CqlChange change) {
+        var key = StatementKey.of(change);
+        var known = templates.get(key);
+        return known != null && known.sets(change.cells())
+                ? known
+                : templates.merge(
+                        key,
+                        Template.of(key, names(change.cells()).stream()),
+                        (before, more) ->
+                                Template.of(key, Stream.concat(before.columns().stream(), more.columns().stream())));
     }
 
     private static String statement(StatementKey statementKey, List<String> cells) {
@@ -167,7 +161,7 @@ public final class EntryApplier {
         return indexes;
     }
 
-    private static int stamp(StatementKey statementKey, Set<String> cells) {
+    private static int stamp(StatementKey statementKey, List<String> cells) {
         return statementKey.kind() == Kind.INSERT ? statementKey.key().size() + cells.size() : 0;
     }
 
@@ -177,83 +171,14 @@ public final class EntryApplier {
 
     // --- values
 
-    /** Statements that are sent together, and their size. */
-    private static final class Batch {
-        final List<BoundStatement> statements = new ArrayList<>();
-        int partitions = 1;
-        long bytes;
-
-        void add(BoundStatement statement, long size) {
-            statements.add(statement);
-            bytes += size;
-        }
-
-        boolean fits(long more) {
-            return bytes + more <= BATCH_BYTES && statements.size() < BATCH_CHANGES;
-        }
-
-        boolean fits(Batch other) {
-            return bytes + other.bytes <= SHARED_BYTES && partitions < SHARED_PARTITIONS;
-        }
-
-        void add(Batch other) {
-            statements.addAll(other.statements);
-            bytes += other.bytes;
-            partitions++;
-        }
-
-        Statement<?> statement() {
-            return BatchStatement.newInstance(BatchType.UNLOGGED, statements.toArray(BoundStatement[]::new))
-                    .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)
-                    .setIdempotent(true);
-        }
-    }
-
-    private List<Statement<?>> batches(LogEntry entry, Map<StatementKey, Prepared> prepared, boolean ofShard) {
-        var partitions = new LinkedHashMap<@Nullable ByteBuffer, ArrayList<Batch>>();
-        long timestamp = entry.writeTimestamp();
-        for (var change : entry.changes()) {
-            long changeTimestamp = timestamp++;
-            if (shardTables.contains(change.table()) != ofShard) {
-                continue;
-            }
-            var statement = java.util.Objects.requireNonNull(prepared.get(StatementKey.of(change)), "prepared before");
-            var bound = bound(statement, change, changeTimestamp);
-            long size = bytes(change.key()) + bytes(change.cells());
-            var batches = partitions.computeIfAbsent(bound.getRoutingKey(), _ -> new ArrayList<>());
-            if (batches.isEmpty() || !batches.getLast().fits(size)) {
-                batches.add(new Batch());
-            }
-            batches.getLast().add(bound, size);
-        }
-        return combine(partitions.values()).stream()
-                .<Statement<?>>map(Batch::statement)
-                .toList();
-    }
-
-    // A request costs more than the few hundred bytes that a partition usually gets, so several partitions share one.
-    private static List<Batch> combine(Collection<ArrayList<Batch>> partitions) {
-        var result = new ArrayList<Batch>();
-        for (var batches : partitions) {
-            for (var batch : batches) {
-                if (!result.isEmpty() && result.getLast().fits(batch)) {
-                    result.getLast().add(batch);
-                } else {
-                    result.add(batch);
-                }
-            }
-        }
-        return result;
-    }
-
-    private static BoundStatement bound(Prepared prepared, CqlChange change, long timestamp) {
-        var builder = prepared.statement().boundStatementBuilder();
-        builder = builder.setLong(prepared.timestampIndex(), timestamp);
+    private static BoundStatement bound(
+            PreparedStatement prepared, Template template, CqlChange change, long timestamp) {
+        var builder = prepared.boundStatementBuilder().setLong(template.timestampIndex(), timestamp);
         for (var cell : change.key()) {
-            builder = set(builder, prepared.indexes().getOrDefault(cell.column(), -1), cell.value());
+            builder = set(builder, template.indexes().getOrDefault(cell.column(), -1), cell.value());
         }
         for (var cell : change.cells()) {
-            builder = set(builder, prepared.indexes().getOrDefault(cell.column(), -1), cell.value());
+            builder = set(builder, template.indexes().getOrDefault(cell.column(), -1), cell.value());
         }
         return builder.build();
     }
@@ -277,19 +202,5 @@ public final class EntryApplier {
                         Float.class);
             default -> throw new KontorException(Code.STORE_FAILED, "no column takes a value of " + value.getClass());
         };
-    }
-
-    private static long bytes(List<Cell> cells) {
-        long sum = 0;
-        for (var cell : cells) {
-            sum += CELL_BYTES
-                    + switch (cell.value()) {
-                        case String text -> text.length();
-                        case byte[] bytes -> bytes.length;
-                        case List<?> vector -> (long) Float.BYTES * vector.size();
-                        case null, default -> 0L;
-                    };
-        }
-        return sum;
     }
 }

@@ -31,8 +31,6 @@ final class Lookups {
     /** The maximum number of keys in one statement. */
     static final int KEYS_PER_QUERY = 50;
 
-    private static final String IDENTITIES =
-            "SELECT id, source, position, type FROM " + ShardTables.IDENTITY + " WHERE id IN ?";
     private static final String STEP = "SELECT body FROM " + ShardTables.RUN + " WHERE id = ? AND step = ?";
     private static final String DUE_COLUMNS = "second, nano, kind, id";
     private static final String PAGE_RUNS =
@@ -180,17 +178,13 @@ final class Lookups {
     // --- reading
 
     private CompletionStage<Map<String, Location>> identities() {
-        return Parallel.all(Parallel.chunks(ids, KEYS_PER_QUERY), chunk -> cql.all(IDENTITIES, chunk))
-                .thenApply(pages -> {
-                    var locations = new HashMap<String, Location>();
-                    pages.stream()
-                            .flatMap(List::stream)
-                            .forEach(row -> locations.put(
-                                    MessagePlans.identity(
-                                            ShardTables.string(row, "source"), ShardTables.string(row, "id")),
-                                    new Location(row.getLong("position"), ShardTables.string(row, "type"))));
-                    return locations;
-                });
+        return cql.partitions(ShardTables.IDENTITIES, ids).thenApply(rows -> {
+            var locations = new HashMap<String, Location>();
+            rows.forEach(row -> locations.put(
+                    MessagePlans.identity(ShardTables.string(row, "source"), ShardTables.string(row, "id")),
+                    new Location(row.getLong("position"), ShardTables.string(row, "type"))));
+            return locations;
+        });
     }
 
     private CompletionStage<List<StoredRun>> runs(Collection<String> wanted) {

@@ -22,6 +22,9 @@ public final class ShardTables {
     public static final String HAS = "k_has";
     public static final Set<String> ALL = Set.of(SHARD, DUE, WAIT, MESSAGE, IDENTITY, FEED, RUNS, RUN, HAS);
 
+    /** Reads where the messages with some ids are, from all sources. */
+    public static final String IDENTITIES = "SELECT id, source, position, type FROM " + IDENTITY + " WHERE id IN ?";
+
     /** The step number of the run's own row in {@code k_run}. */
     public static final int RUN_ROW = -1;
     /** The number of partitions for a bucket's messages of one type. */

@@ -32,9 +32,6 @@ public final class MessageReads {
      */
     private static final Duration SETTLE_TIME = Duration.ofMillis(500);
 
-    private static final String BY_IDENTITY =
-            "SELECT position, type FROM " + ShardTables.IDENTITY + " WHERE id = ? AND source = ?";
-    private static final String BY_ID = "SELECT position, type FROM " + ShardTables.IDENTITY + " WHERE id = ?";
     private static final String BODY =
             "SELECT body FROM " + ShardTables.MESSAGE + " WHERE type = ? AND bucket = ? AND slot = ? AND position = ?";
     private static final String RUNS =
@@ -59,8 +56,9 @@ public final class MessageReads {
     // --- single messages
 
     public CompletionStage<Optional<LoggedMessage>> message(@Nullable String source, String id) {
-        return (source == null ? cql.all(BY_ID, id) : cql.all(BY_IDENTITY, id, source))
+        return cql.partitions(ShardTables.IDENTITIES, List.of(id))
                 .thenCompose(rows -> rows.stream()
+                        .filter(row -> source == null || source.equals(row.getString("source")))
                         .map(MessageReads::located)
                         .min(OLDEST_FIRST)
                         .map(first -> logged(first, true))
