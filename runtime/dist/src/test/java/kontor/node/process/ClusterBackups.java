@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
+import kontor.node.history.Entry.Sent;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
-import kontor.node.history.Entry.Sent;
 
 /**
  * Backs a cluster up with the packaged command, and checks each backup on a single node.
@@ -53,9 +53,16 @@ record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver l
     List<String> faultsOfRestored(Made backup) throws IOException {
         var home = Files.createTempDirectory(folder, "restored");
         var single = Map.of("KONTOR_CONF", environment.get("KONTOR_CONF"));
-        kontor(single, "restore", "--from", backup.place().toString(), "--data", home.resolve("data").toString());
+        kontor(
+                single,
+                "restore",
+                "--from",
+                backup.place().toString(),
+                "--data",
+                home.resolve("data").toString());
         var sent = load.sent().stream()
-                .map(one -> new Sent(one.entry(), backup.acknowledged().contains(one.entry().id())))
+                .map(one -> new Sent(
+                        one.entry(), backup.acknowledged().contains(one.entry().id())))
                 .toList();
         assertThat(backup.acknowledged()).isNotEmpty();
         try (var node = NodeProcess.start(home, List.of(BusinessJar.of(home, Ledger.class)), single);
@@ -66,17 +73,8 @@ record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver l
     }
 
     private JsonNode kontor(Map<String, String> variables, String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(NodeProcess.FLAGS);
-        command.addAll(List.of("-jar", NodeProcess.JAR.toString()));
-        command.addAll(List.of(arguments));
-        command.add("--json");
-        var errors = Files.createTempFile(folder, "command", ".log");
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile());
-        builder.environment().putAll(variables);
-        var process = builder.start();
-        var printed = process.getInputStream().readAllBytes();
-        assertThat(process.onExit().join().exitValue()).as(Files.readString(errors)).isZero();
-        return Json.parse(printed);
+        var all = new ArrayList<>(List.of(arguments));
+        all.add("--json");
+        return Json.parse(NodeProcess.command(folder, variables, all));
     }
 }

@@ -41,7 +41,8 @@ final class NodeProcess implements AutoCloseable {
     private final int port;
     private final List<Path> businesses;
     private final Map<String, String> environment;
-    private final List<String> flags;
+    private List<String> flags;
+    private Path jar;
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Patience.USUAL).build();
     private List<String> options = List.of();
@@ -49,11 +50,12 @@ final class NodeProcess implements AutoCloseable {
     /** The length of the log before the last launch. */
     private int earlierLog;
 
-    private NodeProcess(
-            Path folder, int port, List<Path> businesses, Map<String, String> environment, List<String> flags)
+    /** Starts the node of a jar, which may be that of an earlier release, and does not wait for it. */
+    NodeProcess(Path jar, Path folder, List<Path> businesses, Map<String, String> environment, List<String> flags)
             throws IOException {
+        this.jar = jar;
         this.folder = folder;
-        this.port = port;
+        this.port = FreePorts.one();
         this.businesses = businesses;
         this.environment = environment;
         this.flags = flags;
@@ -79,7 +81,25 @@ final class NodeProcess implements AutoCloseable {
     static NodeProcess launchPlain(
             Path folder, List<Path> businesses, Map<String, String> environment, List<String> flags)
             throws IOException {
-        return new NodeProcess(folder, FreePorts.one(), businesses, environment, flags);
+        return new NodeProcess(JAR, folder, businesses, environment, flags);
+    }
+
+    /** Executes a command of the packaged jar, which must succeed, and returns its standard output. */
+    static byte[] command(Path folder, Map<String, String> environment, List<String> arguments) throws IOException {
+        var command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(FLAGS);
+        command.addAll(List.of("-jar", JAR.toString()));
+        command.addAll(arguments);
+        var errors = Files.createTempFile(folder, "command", ".log");
+        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(errors.toFile());
+        builder.environment().putAll(environment);
+        var process = builder.start();
+        var printed = process.getInputStream().readAllBytes();
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IllegalStateException(arguments + " has failed:\n" + Files.readString(errors));
+        }
+        return printed;
     }
 
     /** The jars of the SaaS business. */
@@ -125,7 +145,7 @@ final class NodeProcess implements AutoCloseable {
         command.addAll(flags);
         command.addAll(List.of(
                 "-jar",
-                JAR.toString(),
+                jar.toString(),
                 "run",
                 "--data",
                 folder.resolve("data").toString(),
@@ -208,6 +228,13 @@ final class NodeProcess implements AutoCloseable {
     void restart() throws IOException {
         relaunch();
         awaitReady();
+    }
+
+    /** Like {@link #restart}, with another jar and other flags of its JVM from then on. */
+    void restartAs(Path other, List<String> itsFlags) throws IOException {
+        jar = other;
+        flags = itsFlags;
+        restart();
     }
 
     /** Like {@link #restart}, with more options of {@code run} for this start. */

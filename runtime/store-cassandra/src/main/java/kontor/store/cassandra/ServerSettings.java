@@ -97,7 +97,8 @@ public final class ServerSettings {
             warnings.add(new Warning(
                     node + " has commitlog_sync periodic: it acknowledges writes that a crash can lose",
                     "in cassandra.yaml set commitlog_sync: group, commitlog_sync_group_window: 10ms and"
-                            + " concurrent_writes: " + ADVISED_WRITERS + ", and remove commitlog_sync_period, with which"
+                            + " concurrent_writes: " + ADVISED_WRITERS
+                            + ", and remove commitlog_sync_period, with which"
                             + " Cassandra would not start; unless there are three copies that never fail together"));
         }
         int writers = Integer.parseInt(values.getOrDefault("concurrent_writes", "0"));

@@ -120,7 +120,7 @@ public final class Sessions {
                     Code.CASSANDRA_NOT_CONNECTED,
                     "Cassandra has no datacenter '" + datacenter + "', only " + found
                             + ". Set store.cassandra.datacenter (KONTOR_CASSANDRA_DATACENTER) to one name:"
- + " a store lives in one datacenter");
+                            + " a store lives in one datacenter");
         }
         return session;
     }

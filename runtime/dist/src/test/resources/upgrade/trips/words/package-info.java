@@ -1,0 +1,4 @@
+@Vocabulary
+package trips.words;
+
+import kontor.sdk.Vocabulary;
