@@ -21,6 +21,7 @@ class BenchTest {
             track --rounds 0        | expected 1 or more
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]
+            query --store postgres  | --store is for new nodes of track
             query --nodes 2         | --nodes is for track and hot
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {

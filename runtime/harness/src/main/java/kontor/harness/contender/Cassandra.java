@@ -16,7 +16,7 @@ import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 
 /** One Cassandra, and clusters of Kontor on it, each in a keyspace of its own. */
-public final class Cassandra implements AutoCloseable {
+public final class Cassandra implements StoreServer {
     // The tests' own settings are made for a short life.
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:TieredStopAtLevel=4");
     private static final Pattern VERSION = Pattern.compile("cassandra-all-([\\d.]+)\\.jar");
@@ -41,12 +41,12 @@ public final class Cassandra implements AutoCloseable {
         }
     }
 
-    /** Its version and settings. */
+    @Override
     public String settings() {
         return "Cassandra " + version + ", one server, commitlog_sync: batch, " + String.join(" ", FLAGS);
     }
 
-    /** Starts a cluster of so many nodes. */
+    @Override
     public Kontor cluster(Build build, int size, List<Path> businesses, Path folder) {
         var ports = Stream.generate(FreePorts::one).limit(size).toList();
         var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));

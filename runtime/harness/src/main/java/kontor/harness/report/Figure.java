@@ -22,6 +22,7 @@ public enum Figure {
     FLUSHES("diskFlushes", "disk flushes"),
     WRITTEN("writtenKilobytes", "written KB"),
     DISK("diskKilobytes", "disk KB"),
+    SIZE("storeMegabytes", "store MB"),
     HEAP("heapMegabytes", "heap MB"),
     RESIDENT("residentMegabytes", "resident MB"),
     GENERATOR("generatorCpuMicros", "generator µs");

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A growth curve as SVG: sizes on a logarithmic axis, a line of medians for each contender, and a bar over its rounds. */
+/** A curve as SVG: sizes on a logarithmic axis or time on a linear one, a line of medians for each contender, and a bar over its rounds. */
 public final class Plot {
     // Distinguishable with the common kinds of colour blindness.
     private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00");
@@ -19,16 +19,28 @@ public final class Plot {
     private static final int BOTTOM = 320;
     private static final int INSET = 20;
     private static final int GRID_LINES = 5;
+    private static final int MOST_LABELS = 10;
 
     private final String title;
     private final String axis;
     private final Figure figure;
+    private final boolean isLinear;
     private final Map<String, List<Point>> lines = new LinkedHashMap<>();
 
     private record Point(long size, double median, double least, double most) {}
 
     /** A plot of a figure over the sizes that {@code axis} names. */
     public Plot(String title, String axis, Figure figure) {
+        this(title, axis, figure, false);
+    }
+
+    /** A plot of a figure over seconds, on a linear axis. */
+    public static Plot overTime(String title, Figure figure) {
+        return new Plot(title, "seconds", figure, true);
+    }
+
+    private Plot(String title, String axis, Figure figure, boolean isLinear) {
+        this.isLinear = isLinear;
         this.title = title;
         this.axis = axis;
         this.figure = figure;
@@ -52,7 +64,7 @@ public final class Plot {
         double most = points.stream().mapToDouble(Point::most).max().orElse(0);
         double step = step(most);
         int steps = Math.max(1, (int) Math.ceil(most / step));
-        var scale = new Scale(sizes, step * steps);
+        var scale = new Scale(sizes, step * steps, isLinear);
         var svg = new StringBuilder();
         svg.append("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 " + WIDTH + " " + HEIGHT + "' width='" + WIDTH
                 + "' font-family='sans-serif' font-size='13' fill='#222' role='img'>\n<title>" + escape(title)
@@ -64,7 +76,9 @@ public final class Plot {
             svg.append(line(LEFT, y, RIGHT, y, i == 0 ? "#222" : "#ddd"));
             svg.append(text(LEFT - 8, y + 4, "text-anchor='end'", Text.number(i * step)));
         }
-        for (long size : sizes) {
+        int every = Math.ceilDiv(sizes.size(), MOST_LABELS);
+        for (int i = every - 1; i >= 0 && i < sizes.size(); i += every) {
+            long size = sizes.get(i);
             svg.append(line(scale.x(size), BOTTOM, scale.x(size), BOTTOM + 5, "#222"));
             svg.append(text(scale.x(size), BOTTOM + 20, "text-anchor='middle'", Text.count(size)));
         }
@@ -75,10 +89,12 @@ public final class Plot {
         return svg.append("</svg>\n").toString();
     }
 
-    private record Scale(List<Long> sizes, double top) {
+    private record Scale(List<Long> sizes, double top, boolean isLinear) {
         double x(long size) {
             double span = Math.log((double) sizes.getLast() / sizes.getFirst());
-            double part = span == 0 ? 0.5 : Math.log((double) size / sizes.getFirst()) / span;
+            double part = isLinear
+                    ? (double) size / sizes.getLast()
+                    : span == 0 ? 0.5 : Math.log((double) size / sizes.getFirst()) / span;
             return LEFT + INSET + part * (RIGHT - LEFT - 2 * INSET);
         }
 

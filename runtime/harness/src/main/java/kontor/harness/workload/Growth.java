@@ -1,10 +1,8 @@
 package kontor.harness.workload;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import kontor.harness.contender.Kontor;
@@ -13,7 +11,6 @@ import kontor.harness.report.Figure;
 import kontor.harness.report.Plot;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
-import kontor.harness.system.Folders;
 
 /** {@code growth}: how {@code track} and other figures change with keys, rows, sleeping runs and connections. */
 record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
@@ -138,8 +135,6 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
 
     private void plot(String name, Plot plot, List<Long> sizes, LongFunction<String> label) {
         sizes.forEach(size -> plot.add(size, table.rows(label.apply(size))));
-        Path folder = Objects.requireNonNullElse(
-                session.options.plots, session.sources.root().resolve("target/bench"));
-        session.report.plot(Folders.write(Folders.create(folder).resolve("growth-" + name + ".svg"), plot.svg()));
+        session.write("growth-" + name, plot);
     }
 }

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kontor.harness.contender.Build;
-import kontor.harness.contender.Cassandra;
 import kontor.harness.contender.Contender;
 import kontor.harness.contender.Kontor;
 import kontor.harness.contender.Node;
 import kontor.harness.contender.Postgres;
 import kontor.harness.contender.Restate;
+import kontor.harness.contender.StoreServer;
 import kontor.harness.report.Text;
 import kontor.harness.system.Folders;
 
@@ -35,7 +35,7 @@ final class Lineup implements AutoCloseable {
 
     /** Starts a node on the data in a folder, with the benchmarks' businesses. */
     Kontor kontorIn(Build build, Path folder) {
-        return node(build, List.of(session.sources.benchJar()), Folders.create(folder));
+        return node(build, List.of(session.sources.benchJar()), folder);
     }
 
     /** Starts a node on an empty store that is backed up in a folder. */
@@ -51,19 +51,13 @@ final class Lineup implements AutoCloseable {
                 named, List.of(new Node(named, List.of(session.sources.benchJar()), folder, environment)), null));
     }
 
-    /** Starts a node on an empty store, with one example business. */
-    Kontor example(Build build, String name) {
-        var jars = List.of(session.sources.example("vocabulary"), session.sources.example(name));
-        return node(build, jars, folder(build.name()));
+    Kontor node(Build build, List<Path> businesses, Path folder) {
+        return add(Kontor.of(build, List.of(new Node(build, businesses, Folders.create(folder), Map.of())), null));
     }
 
-    private Kontor node(Build build, List<Path> businesses, Path folder) {
-        return add(Kontor.of(build, List.of(new Node(build, businesses, folder, Map.of())), null));
-    }
-
-    Kontor cluster(Cassandra cassandra, Build build, int nodes) {
+    Kontor cluster(StoreServer server, Build build, int nodes, List<Path> businesses) {
         session.report.progress("starting " + Text.count(nodes, "node"));
-        return add(cassandra.cluster(build, nodes, List.of(session.sources.benchJar()), folder(build.name())));
+        return add(server.cluster(build, nodes, businesses, folder("nodes")));
     }
 
     /** Starts the peers that were asked for. */
@@ -86,7 +80,7 @@ final class Lineup implements AutoCloseable {
         return contender;
     }
 
-    private Path folder(String name) {
+    Path folder(String name) {
         folders.add(session.scratch.folder(name));
         return folders.getLast();
     }

@@ -25,6 +25,17 @@ public final class Options {
         RESTATE
     }
 
+    enum Store {
+        EMBEDDED,
+        POSTGRES,
+        CASSANDRA;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     enum Phase {
         SATURATION,
         SINGLE,
@@ -46,9 +57,16 @@ public final class Options {
     List<Peer> peers = List.of();
 
     @Option(
+            names = "--store",
+            split = ",",
+            paramLabel = "STORE",
+            description = "of track, hot, the signups and soak: embedded, postgres, cassandra")
+    private List<Store> stores = List.of();
+
+    @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "rounds for each contender: 3; of sleep-1m and each-1m: 1")
+            description = "rounds for each contender: 3; of sleep-1m and each-1m: 1; of soak: 60")
     @Nullable
     Integer rounds;
 
@@ -104,7 +122,7 @@ public final class Options {
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "of track and hot: clusters on one Cassandra, such as 1,2,3")
+            description = "of track and hot: clusters on one Cassandra, or on --store, such as 1,2,3")
     List<Integer> nodes = List.of();
 
     @Option(
@@ -160,7 +178,10 @@ public final class Options {
     @Nullable
     Path reuse;
 
-    @Option(names = "--plots", paramLabel = "FOLDER", description = "where growth writes its plots: target/bench")
+    @Option(
+            names = "--plots",
+            paramLabel = "FOLDER",
+            description = "where growth and soak write their plots: target/bench")
     @Nullable
     Path plots;
 
@@ -201,6 +222,16 @@ public final class Options {
                                 "the peers have no program for " + workloads
                                         + ", only for track, hot, signup, small-signup and growth"),
                         unless(nodes.isEmpty() || onlyTrack, "--nodes is for track and hot, not for " + workloads),
+                        unless(
+                                stores.isEmpty()
+                                        || (url == null && workloads.stream().allMatch(Workload::hasStores)),
+                                "--store is for new nodes of track, hot, signup, small-signup and soak"),
+                        unless(
+                                nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
+                                "--nodes needs --store postgres or cassandra"),
+                        unless(
+                                !workloads.contains(Workload.SOAK) || (stores().size() == 1 && !hasSecondBuild()),
+                                "soak takes one store and one build"),
                         unless(nodes.isEmpty() || peers.isEmpty(), "--nodes and --peer need a call each"),
                         unless(url == null || onlyTrack, "--url is for track and hot, not for " + workloads),
                         unless(
@@ -216,6 +247,12 @@ public final class Options {
 
     private static Optional<String> unless(boolean fine, String problem) {
         return fine ? Optional.empty() : Optional.of(problem);
+    }
+
+    List<Store> stores() {
+        return stores.isEmpty()
+                ? List.of(nodes.isEmpty() ? Store.EMBEDDED : Store.CASSANDRA)
+                : stores.stream().distinct().toList();
     }
 
     boolean hasSecondBuild() {

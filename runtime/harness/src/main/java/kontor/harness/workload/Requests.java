@@ -1,13 +1,11 @@
 package kontor.harness.workload;
 
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.DoubleStream;
-import kontor.harness.contender.Build;
-import kontor.harness.contender.Cassandra;
 import kontor.harness.contender.Contender;
 import kontor.harness.contender.Job;
 import kontor.harness.contender.Kontor;
@@ -39,10 +37,11 @@ final class Requests {
             countInClusters(session, table, keys);
             return;
         }
-        try (var lineup = new Lineup(session)) {
+        try (var stores = new Stores(session);
+                var lineup = new Lineup(session)) {
             var url = session.options.url;
             if (url == null) {
-                session.builds().forEach(lineup::kontor);
+                stores.start(lineup, List.of(session.sources.benchJar()));
             } else {
                 lineup.add(Kontor.at(new InetSocketAddress(url.getHost(), url.getPort())));
             }
@@ -53,18 +52,18 @@ final class Requests {
 
     // One size after the other: an idle cluster uses too much of the processor to stand by.
     private static void countInClusters(Session session, Table table, LongUnaryOperator keys) {
-        session.report.progress("starting Cassandra");
-        var folder = session.scratch.folder("cassandra");
-        try (var cassandra = new Cassandra(session.sources, folder)) {
-            session.report.settings("store", cassandra.settings());
+        var businesses = List.of(session.sources.benchJar());
+        try (var stores = new Stores(session)) {
             for (int nodes : session.options.nodes) {
                 try (var lineup = new Lineup(session)) {
-                    session.buildsWithLimitedHeap().forEach(build -> lineup.cluster(cassandra, build, nodes));
+                    for (var store : session.options.stores()) {
+                        session.buildsWithLimitedHeap()
+                                .forEach(build -> stores.cluster(lineup, store, build, nodes, businesses));
+                    }
                     measure(session, table, Text.count(nodes, "node") + ", ", trackers(session, lineup, keys));
                 }
             }
         }
-        session.scratch.discard(folder);
     }
 
     static List<Driver> trackers(Session session, Lineup lineup, LongUnaryOperator keys) {
@@ -74,17 +73,21 @@ final class Requests {
     }
 
     static void signup(Session session, Table table) {
-        signUp(session, table, (lineup, build) -> lineup.example(build, "saas"), Contender::signup);
+        signUp(session, table, example(session, "saas"), Contender::signup);
     }
 
     static void smallSignup(Session session, Table table) {
-        signUp(session, table, Lineup::kontor, Contender::smallSignup);
+        signUp(session, table, List.of(session.sources.benchJar()), Contender::smallSignup);
     }
 
-    private static void signUp(
-            Session session, Table table, BiConsumer<Lineup, Build> start, Function<Contender, Job> job) {
-        try (var lineup = new Lineup(session)) {
-            session.builds().forEach(build -> start.accept(lineup, build));
+    private static List<Path> example(Session session, String name) {
+        return List.of(session.sources.example("vocabulary"), session.sources.example(name));
+    }
+
+    private static void signUp(Session session, Table table, List<Path> businesses, Function<Contender, Job> job) {
+        try (var stores = new Stores(session);
+                var lineup = new Lineup(session)) {
+            stores.start(lineup, businesses);
             lineup.peers();
             var drivers = lineup.all().stream()
                     .map(contender -> new Driver(session, contender, job.apply(contender)))
@@ -96,7 +99,7 @@ final class Requests {
     static void api(Session session, Table table) {
         try (var lineup = new Lineup(session)) {
             var drivers = session.builds().stream()
-                    .map(build -> lineup.example(build, "apifirst"))
+                    .map(build -> lineup.node(build, example(session, "apifirst"), lineup.folder(build.name())))
                     .map(kontor -> new Driver(session, kontor, kontor.api()))
                     .toList();
             measure(session, table, "", drivers);

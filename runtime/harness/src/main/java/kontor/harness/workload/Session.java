@@ -11,9 +11,11 @@ import kontor.harness.contender.Build;
 import kontor.harness.contender.Postgres;
 import kontor.harness.contender.Restate;
 import kontor.harness.contender.Sources;
+import kontor.harness.report.Plot;
 import kontor.harness.report.Report;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
+import kontor.harness.system.Folders;
 import kontor.harness.system.Scratch;
 
 /** One call of the command, with everything that its workloads share. */
@@ -94,6 +96,11 @@ public final class Session implements AutoCloseable {
             report.progress("training the start-up cache of " + build.name());
         }
         return build.withCache(sources);
+    }
+
+    void write(String name, Plot plot) {
+        var folder = Objects.requireNonNullElse(options.plots, sources.root().resolve("target/bench"));
+        report.plot(Folders.write(Folders.create(folder).resolve(name + ".svg"), plot.svg()));
     }
 
     /** The builds with the heap that the targets for a million allow. */

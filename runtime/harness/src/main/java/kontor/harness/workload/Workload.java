@@ -23,6 +23,7 @@ public enum Workload {
     BACKUP(Backups::track),
     RESTORE(Backups::restore),
     GROWTH(Growth::run),
+    SOAK(Soak::run),
     JMH(Jmh::run);
 
     final BiConsumer<Session, Table> body;
@@ -33,6 +34,10 @@ public enum Workload {
 
     boolean hasPeers() {
         return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == GROWTH;
+    }
+
+    boolean hasStores() {
+        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == SOAK;
     }
 
     boolean isTrack() {

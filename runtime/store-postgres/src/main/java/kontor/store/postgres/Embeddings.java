@@ -40,11 +40,12 @@ final class Embeddings {
     }
 
     /** An entity's vector as it is stored. */
-    record Put(NounTable table, String id, long version, ByteBuffer bytes) {
+    @SuppressWarnings("ArrayRecordComponent")
+    record Put(NounTable table, String id, long version, byte[] bytes) {
         static Put of(NounTable table, String id, long version, float[] vector) {
             var bytes = ByteBuffer.allocate(vector.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             bytes.asFloatBuffer().put(vector);
-            return new Put(table, id, version, bytes);
+            return new Put(table, id, version, bytes.array());
         }
 
         // The lock makes a delete of the entity either come first, or see the vector.
@@ -53,7 +54,7 @@ final class Embeddings {
                     "INSERT INTO {schema}.vector AS v SELECT ?, id, ?, ? FROM " + table.relation()
                             + " WHERE id = ? AND _deleted = 0 FOR SHARE" + waiting + " ON CONFLICT (noun, id) DO UPDATE"
                             + " SET version = excluded.version, vector = excluded.vector WHERE excluded.version >= v.version",
-                    List.of(table.number(), version, bytes.array(), id));
+                    List.of(table.number(), version, bytes, id));
         }
     }
 

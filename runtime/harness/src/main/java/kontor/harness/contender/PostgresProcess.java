@@ -1,0 +1,102 @@
+package kontor.harness.contender;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.harness.system.BenchException;
+import kontor.harness.system.Child;
+import kontor.harness.system.Folders;
+import kontor.harness.system.Tools;
+import kontor.testkit.FreePorts;
+
+/** A new PostgreSQL server with its default settings, on a free loopback port. */
+final class PostgresProcess implements AutoCloseable {
+    private static final String UNPRIVILEGED = "nobody";
+
+    final int port = FreePorts.one();
+    final String password = UUID.randomUUID().toString();
+    private final Child server;
+
+    PostgresProcess(Path folder) {
+        var passwordFile = Folders.write(folder.resolve("password"), password);
+        var data = folder.resolve("data").toString();
+        handOver(folder, passwordFile);
+        var create = command(
+                "initdb", "-D", data, "-E", "UTF8", "-U", "bench", "-A", "scram-sha-256", "--pwfile=" + passwordFile);
+        Child.run("initdb", folder, create, Map.of("LC_ALL", "C"));
+        var run = command("postgres", "-D", data, "-h", "127.0.0.1", "-p", Integer.toString(port), "-k", "");
+        server = Child.start("postgres", folder, run, Map.of("LC_ALL", "C"));
+        server.awaitReady(() -> server.output().contains("ready to accept connections"));
+    }
+
+    static Path binaries() {
+        // Debian keeps the server's programs off the PATH, in a folder for each version.
+        var debian = Stream.of(Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]))
+                .map(version -> version.toPath().resolve("bin/initdb"))
+                .filter(Files::isExecutable)
+                .max(Comparator.naturalOrder());
+        return Tools.find("initdb")
+                .or(() -> debian)
+                .map(initdb -> initdb.resolveSibling(""))
+                .orElseThrow(() -> BenchException.missing("postgres needs the server of PostgreSQL 15 or newer,"
+                        + " and initdb is neither on the PATH nor in /usr/lib/postgresql. Install it, for example:"
+                        + " apt install postgresql | brew install postgresql"));
+    }
+
+    // PostgreSQL refuses to run as root.
+    private static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
+    }
+
+    private static void handOver(Path... files) {
+        for (var file : isRoot() ? List.of(files) : List.<Path>of()) {
+            try {
+                var users = file.getFileSystem().getUserPrincipalLookupService();
+                Files.setOwner(file, users.lookupPrincipalByName(UNPRIVILEGED));
+            } catch (IOException e) {
+                throw BenchException.failed(
+                        "PostgreSQL does not run as root, and " + file + " cannot be given to " + UNPRIVILEGED, e);
+            }
+        }
+    }
+
+    private static List<String> command(String program, String... arguments) {
+        var command = new ArrayList<String>();
+        if (isRoot()) {
+            command.add(Tools.require("setpriv", "to run PostgreSQL as another user than root", "util-linux"));
+            command.addAll(List.of("--reuid", UNPRIVILEGED, "--regid", "65534", "--clear-groups"));
+        }
+        command.add(binaries().resolve(program).toString());
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    String url() {
+        return "postgres://bench:" + password + "@127.0.0.1:" + port + "/postgres";
+    }
+
+    String version() {
+        var version = Pattern.compile("PostgreSQL [\\d.]+").matcher(server.output());
+        return version.find() ? version.group() : "PostgreSQL";
+    }
+
+    /** Its process; fails if that has ended. */
+    ProcessHandle handle() {
+        server.requireAlive();
+        return server.handle();
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

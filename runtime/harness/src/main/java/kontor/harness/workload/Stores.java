@@ -1,0 +1,66 @@
+package kontor.harness.workload;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import kontor.harness.contender.Build;
+import kontor.harness.contender.Cassandra;
+import kontor.harness.contender.PostgresStore;
+import kontor.harness.contender.StoreServer;
+import kontor.harness.workload.Options.Store;
+
+/** The servers of the stores that a workload uses. Each starts when it is first needed, and closing deletes its data. */
+final class Stores implements AutoCloseable {
+    private final Session session;
+    private final Map<Store, StoreServer> servers = new EnumMap<>(Store.class);
+    private final Map<Store, Path> folders = new EnumMap<>(Store.class);
+
+    Stores(Session session) {
+        this.session = session;
+    }
+
+    /** Starts one node of each build on each store that was asked for. */
+    void start(Lineup lineup, List<Path> businesses) {
+        for (var store : session.options.stores()) {
+            for (var build : session.builds()) {
+                if (store == Store.EMBEDDED) {
+                    lineup.node(build, businesses, folder(store).resolve(build.name()));
+                } else {
+                    cluster(lineup, store, build, 1, businesses);
+                }
+            }
+        }
+    }
+
+    void cluster(Lineup lineup, Store store, Build build, int nodes, List<Path> businesses) {
+        var name = session.options.stores().size() == 1 && session.options.peers.isEmpty()
+                ? build.name()
+                : build.name() + " on " + store;
+        lineup.cluster(
+                servers.computeIfAbsent(store, this::start),
+                new Build(name, build.origin(), build.home(), build.flags(), build.cached()),
+                nodes,
+                businesses);
+    }
+
+    private StoreServer start(Store store) {
+        session.report.progress("starting " + store);
+        var server = store == Store.POSTGRES
+                ? new PostgresStore(folder(store))
+                : new Cassandra(session.sources, folder(store));
+        session.report.settings("store " + store, server.settings());
+        return server;
+    }
+
+    /** The folder with all that a store keeps, its log included. */
+    Path folder(Store store) {
+        return folders.computeIfAbsent(store, _ -> session.scratch.folder(store + "-store"));
+    }
+
+    @Override
+    public void close() {
+        servers.values().forEach(StoreServer::close);
+        folders.values().forEach(session.scratch::discard);
+    }
+}
