@@ -169,6 +169,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void noClassOutsideOfThePostgresStoreKnowsItOrItsDriver() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("kontor.store.postgres..")
+                .should()
+                .dependOnClassesThat(resideInAPackage("kontor.store.postgres..").or(resideInAPackage("org.postgresql..")))
+                .check(kontor);
+    }
+
+    @Test
     void noClassAsksWhichStoreItHasExceptToPassItOnAndShowIt() {
         var askers = kontor.stream()
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())

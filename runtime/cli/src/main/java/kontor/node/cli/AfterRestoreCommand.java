@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Tell a store that it was restored, so that it repeats no id, and list what the restore brings back.",
             "",
-            "Run it while all nodes are stopped, after restoring Cassandra or a snapshot of a disk. A node notices a backup"
+            "Run it while all nodes are stopped, after restoring PostgreSQL, Cassandra or a snapshot of a disk. A node notices a backup"
                     + " or a copied data folder by itself. Doing it twice does no harm."
         },
         footer = {"", "Example: ./kontor after-restore --conf production.conf"})

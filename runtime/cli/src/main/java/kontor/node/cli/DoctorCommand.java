@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "Check everything that a node needs: Java, configuration, businesses, data folder, store, port.",
             "",
             "Every hash chain is verified, which takes a while in a large store. The node must be"
-                    + " stopped for that; on Cassandra, nodes may keep running. Exits with 1 if a check failed."
+                    + " stopped for that; on PostgreSQL or Cassandra, nodes may keep running. Exits with 1 if a check failed."
         },
         footer = {"", "Example: ./kontor doctor --conf conf/kontor.conf"})
 final class DoctorCommand extends BaseCommand {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Rebuild the rows of a noun from its entities' events, using the current code.",
             "",
-            "Also computes the embeddings that semantic search lacks. The node must be stopped; on Cassandra, nodes may keep running. Events are not changed; doing it twice does no harm."
+            "Also computes the embeddings that semantic search lacks. The node must be stopped; on PostgreSQL or Cassandra, nodes may keep running. Events are not changed; doing it twice does no harm."
         },
         footer = {"", "Example: ./kontor rebuild Account"})
 final class RebuildCommand extends BaseCommand {

@@ -56,7 +56,7 @@ final class ThirdStoreTest {
     void anUnknownKindIsRefusedWithTheKnownOnes() {
         assertThatThrownBy(() -> NodeConfig.load(null, Map.of("KONTOR_STORE", "fourth")))
                 .asString()
-                .contains("KON-1001", "store.kind is 'fourth'; expected one of cassandra, embedded, third");
+                .contains("KON-1001", "store.kind is 'fourth'; expected one of cassandra, embedded, postgres, third");
     }
 
     private Stage start() throws Exception {
