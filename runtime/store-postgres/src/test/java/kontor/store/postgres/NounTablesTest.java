@@ -65,7 +65,7 @@ final class NounTablesTest {
 
     private static void update(Store store, NounModel noun, String id, ObjectNode fields) {
         var before = await(store.entity(noun.name(), id)).orElseThrow();
-        var next = stored(noun, id, before, new EntityCommand.Update(fields), 2);
+        var next = stored(noun, id, before, new EntityCommand.Put(before.state().deepCopy().setAll(fields)), 2);
         long epoch = await(store.own(next.shard()));
         await(store.write(
                 new Stored(noun.name(), id, next.shard(), epoch, next.event(), before, next.after(), List.of())));
