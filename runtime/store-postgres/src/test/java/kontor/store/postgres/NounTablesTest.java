@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ import kontor.sdk.Was;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
+import kontor.testkit.contract.StoreFixtures;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +67,8 @@ final class NounTablesTest {
 
     private static void update(Store store, NounModel noun, String id, ObjectNode fields) {
         var before = await(store.entity(noun.name(), id)).orElseThrow();
-        var next = stored(noun, id, before, new EntityCommand.Put(before.state().deepCopy().setAll(fields)), 2);
+ long now = Math.max(2, Duration.between(StoreFixtures.START, Instant.now()).toSeconds());
+        var next = stored(noun, id, before, new EntityCommand.Put(before.state().deepCopy().setAll(fields)), now);
         long epoch = await(store.own(next.shard()));
         await(store.write(
                 new Stored(noun.name(), id, next.shard(), epoch, next.event(), before, next.after(), List.of())));
@@ -140,7 +143,7 @@ final class NounTablesTest {
     @Test
     void zeroesAndHalfCharactersSurviveInIdsFieldsAndJson() {
         var text = "a\0b\1\ud7ff\ud83d";
-        var fields = Json.object().put("name", text);
+        var fields = StoreFixtures.thing("{'id':'t'}").put("name", text);
         fields.putObject("anything").put(text, text);
         var written = create(THING, "id\0", fields);
         try (var store = Schemas.open(settings, THING)) {
