@@ -174,7 +174,8 @@ class ArchitectureTest {
                 .that()
                 .resideOutsideOfPackage("kontor.store.postgres..")
                 .should()
-                .dependOnClassesThat(resideInAPackage("kontor.store.postgres..").or(resideInAPackage("org.postgresql..")))
+                .dependOnClassesThat(
+                        resideInAPackage("kontor.store.postgres..").or(resideInAPackage("org.postgresql..")))
                 .check(kontor);
     }
 

@@ -29,7 +29,7 @@ public final class Verify {
             Code.STORE_OVERLOADED,
             Code.READ_TOO_SLOW,
             Code.CASSANDRA_UNREACHABLE,
- Code.POSTGRES_UNREACHABLE,
+            Code.POSTGRES_UNREACHABLE,
             Code.TOO_MANY_TOMBSTONES);
 
     private final EntityRows rows;

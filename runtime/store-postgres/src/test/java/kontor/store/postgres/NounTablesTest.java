@@ -59,7 +59,7 @@ final class NounTablesTest {
             @Indexed @Nullable String aFieldWhoseNameIsLongerThanTheSixtyThreeBytesThatPostgresKeepsOfOne2,
             @Nullable String xmin,
             @Nullable String select,
-            @Nullable String größe) {}
+            @Nullable String _version) {}
 
     private static Stored create(NounModel noun, String id, ObjectNode fields) {
         return stored(noun, id, EntityState.NONE, new EntityCommand.Create(fields.put("id", id)), 1);
@@ -67,8 +67,14 @@ final class NounTablesTest {
 
     private static void update(Store store, NounModel noun, String id, ObjectNode fields) {
         var before = await(store.entity(noun.name(), id)).orElseThrow();
- long now = Math.max(2, Duration.between(StoreFixtures.START, Instant.now()).toSeconds());
-        var next = stored(noun, id, before, new EntityCommand.Put(before.state().deepCopy().setAll(fields)), now);
+        long now =
+                Math.max(2, Duration.between(StoreFixtures.START, Instant.now()).toSeconds());
+        var next = stored(
+                noun,
+                id,
+                before,
+                new EntityCommand.Put(before.state().deepCopy().setAll(fields)),
+                now);
         long epoch = await(store.own(next.shard()));
         await(store.write(
                 new Stored(noun.name(), id, next.shard(), epoch, next.event(), before, next.after(), List.of())));
@@ -93,19 +99,24 @@ final class NounTablesTest {
     void aReleaseChangesATableWhileANodeWithThePreviousOneWrites() {
         var first = noun("Client", First.class);
         var renamed = noun("Customer", Second.class);
-        var second = new NounModel("Customer", renamed.noun(), renamed.shape(), false, "", List.of("Client", "Customer"));
+        var second =
+                new NounModel("Customer", renamed.noun(), renamed.shape(), false, "", List.of("Client", "Customer"));
         try (var old = Schemas.open(settings, first)) {
-            await(old.write(create(first, "a", Json.object().put("mail", "a@x.ch").put("price", 5))));
+            await(old.write(
+                    create(first, "a", Json.object().put("mail", "a@x.ch").put("price", 5))));
             try (var next = Schemas.open(settings, second)) {
-                assertThat(ids(next, second, Json.parse("{\"price\":5,\"language\":\"de\"}"), "")).containsExactly("a");
+                assertThat(ids(next, second, Json.parse("{\"price\":5,\"language\":\"de\"}"), ""))
+                        .containsExactly("a");
                 update(next, second, "a", Json.object().put("note", "kept"));
                 update(old, first, "a", Json.object().put("price", 7));
 
                 next.refill(Instant.EPOCH);
 
                 assertThat(await(next.entity("Customer", "a")).orElseThrow().state())
-                        .hasToString("{\"id\":\"a\",\"address\":\"a@x.ch\",\"price\":7,\"language\":\"de\",\"note\":\"kept\"}");
-                assertThat(await(next.claimant(new Claim("Customer", "address", "a@x.ch", "", 0)))).contains("a");
+                        .hasToString(
+                                "{\"id\":\"a\",\"address\":\"a@x.ch\",\"price\":7,\"language\":\"de\",\"note\":\"kept\"}");
+                assertThat(await(next.claimant(new Claim("Customer", "address", "a@x.ch", "", 0))))
+                        .contains("a");
                 assertThat(await(next.storedNouns())).containsExactly("Client");
             }
         }
@@ -127,15 +138,21 @@ final class NounTablesTest {
 
     @Test
     void textsThatDifferOnlyBeyondWhatAnIndexHoldsAreFoundAndSorted() {
-        var stem = new Random(1).ints(5_000, 0x4e00, 0x9fff).mapToObj(Character::toString).collect(Collectors.joining());
+        var stem = new Random(1)
+                .ints(5_000, 0x4e00, 0x9fff)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
         var names = Map.of("a", stem + "3", "b", stem + "1", "c", stem + "2", "d", stem, "e", "Z", "f", "a");
         try (var store = Schemas.open(settings, THING)) {
-            names.forEach((id, name) -> await(store.write(create(THING, id, Json.object().put("name", name)))));
+            names.forEach((id, name) ->
+                    await(store.write(create(THING, id, Json.object().put("name", name)))));
 
             assertThat(ids(store, THING, Json.object(), "name")).containsExactly("e", "f", "d", "b", "c", "a");
-            assertThat(ids(store, THING, where("name", "$gt", stem + "1"), "-name")).containsExactly("a", "c");
+            assertThat(ids(store, THING, where("name", "$gt", stem + "1"), "-name"))
+                    .containsExactly("a", "c");
             assertThat(ids(store, THING, where("name", "$lt", stem + "2"), "")).containsExactly("b", "d", "e", "f");
-            assertThat(ids(store, THING, where("name", "$in", List.of(stem + "2", "Z")), "")).containsExactly("c", "e");
+            assertThat(ids(store, THING, where("name", "$in", List.of(stem + "2", "Z")), ""))
+                    .containsExactly("c", "e");
             assertThat(ids(store, THING, Json.object().put("name", stem), "")).containsExactly("d");
         }
     }
@@ -151,8 +168,10 @@ final class NounTablesTest {
 
             assertThat(await(store.entity("Thing", "id\0"))).contains(written.after());
             var name = new Filter.Compare("name", Operator.CONTAINS, Json.of("\0b"));
-            var inner = new Filter.Compare("anything." + text, Operator.EQ, written.after().state().get("name"));
-            assertThat(await(store.ids("Thing", new Filter.All(List.of(name, inner)), null, 9))).containsExactly("id\0");
+            var inner = new Filter.Compare(
+                    "anything." + text, Operator.EQ, written.after().state().get("name"));
+            assertThat(await(store.ids("Thing", new Filter.All(List.of(name, inner)), null, 9)))
+                    .containsExactly("id\0");
             assertThat(await(store.verify(_ -> {}))).isEmpty();
         }
     }

@@ -41,7 +41,13 @@ final class PostgresUrlTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', false", "sslmode=prefer, false", "sslmode=require, true", "ssl=true, true", "sslrootcert=system, true"})
+    @CsvSource({
+        "'', false",
+        "sslmode=prefer, false",
+        "sslmode=require, true",
+        "ssl=true, true",
+        "sslrootcert=system, true"
+    })
     void onlySomeModesRequireTls(String query, boolean requires) {
         assertThat(PostgresUrl.parse("postgres://db/shop?" + query, null).requiresTls())
                 .isEqualTo(requires);

@@ -6,7 +6,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import kontor.testkit.postgres.PostgresServer;
@@ -34,7 +33,9 @@ final class Relay implements AutoCloseable {
         run(() -> {
             while (true) {
                 var node = listener.accept();
-                var server = new Socket(InetAddress.getLoopbackAddress(), PostgresServer.shared().port());
+                var server = new Socket(
+                        InetAddress.getLoopbackAddress(),
+                        PostgresServer.shared().port());
                 var isMuted = new AtomicBoolean();
                 run(() -> requests(node, server, isMuted));
                 run(() -> answers(node, server, isMuted));
@@ -59,7 +60,10 @@ final class Relay implements AutoCloseable {
     /** Returns settings that lead through it. Statements are not prepared, so that their text passes each time. */
     PostgresSettings to(PostgresSettings direct) {
         var url = Schemas.url(
-                "depot", Schemas.PASSWORD, listener.getLocalPort(), Schemas.DATABASE + "?sslmode=disable&prepareThreshold=0");
+                "depot",
+                Schemas.PASSWORD,
+                listener.getLocalPort(),
+                Schemas.DATABASE + "?sslmode=disable&prepareThreshold=0");
         return PostgresSettings.of(url, direct.schema());
     }
 
@@ -112,7 +116,8 @@ final class Relay implements AutoCloseable {
     }
 
     private void answers(Socket node, Socket server, AtomicBoolean isMuted) throws IOException {
-        try (node; server) {
+        try (node;
+                server) {
             var buffer = new byte[1 << 16];
             for (int length; (length = server.getInputStream().read(buffer)) > 0; ) {
                 if (isMuted.get()) {

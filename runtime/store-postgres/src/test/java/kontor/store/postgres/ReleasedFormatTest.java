@@ -32,21 +32,31 @@ final class ReleasedFormatTest {
         try (var store = Schemas.open(settings, THING)) {
             long epoch = await(store.own(1));
             var shard = await(store.shard(1, at(1_000)));
-            var where = Filters.parse(Json.parse("{\"price\":1.5,\"tags\":{\"$contains\":\"new\"},\"day\":\"2026-11-01\"}"), THING);
+            var where = Filters.parse(
+                    Json.parse("{\"price\":1.5,\"tags\":{\"$contains\":\"new\"},\"day\":\"2026-11-01\"}"), THING);
 
             assertThat(shard.sleepers()).containsExactly(new Due(at(500), "r1", null));
             assertThat(List.of(shard.waiting(), shard.delayed(), shard.outbox(), shard.schedules()))
                     .allSatisfy(slots -> assertThat(slots).hasSize(1));
             assertThat(await(store.parked("r1")).orElseThrow().steps()).containsExactly(StoreFixtures.step(0, 2));
-            assertThat(await(store.nearest("Thing", new float[] {1, 0}, where, 5))).hasSize(1);
-            assertThat(await(store.claimant(new Claim("Thing", "name", "Lamp", "", 0)))).contains("t1");
+            assertThat(await(store.nearest("Thing", new float[] {1, 0}, where, 5)))
+                    .hasSize(1);
+            assertThat(await(store.claimant(new Claim("Thing", "name", "Lamp", "", 0))))
+                    .contains("t1");
             assertThat(await(store.plain().highest("notes"))).isEqualTo(1);
 
-            await(store.write(new ShardRecord(1, 2, epoch, List.of(
-                    new ShardEvent.Accepted(message("m3", "t1", 9), List.of()),
-                    new ShardEvent.EntityWritten(updated("t1", await(store.entity("Thing", "t1")).orElseThrow(), "{'views':2}", 9))))));
+            await(store.write(new ShardRecord(
+                    1,
+                    2,
+                    epoch,
+                    List.of(
+                            new ShardEvent.Accepted(message("m3", "t1", 9), List.of()),
+                            new ShardEvent.EntityWritten(updated(
+                                    "t1", await(store.entity("Thing", "t1")).orElseThrow(), "{'views':2}", 9))))));
 
-            assertThat(await(store.messagesAfter(0, 9))).extracting(one -> one.message().id()).containsExactly("m1", "m3");
+            assertThat(await(store.messagesAfter(0, 9)))
+                    .extracting(one -> one.message().id())
+                    .containsExactly("m1", "m3");
             assertThat(await(store.verify(_ -> {}))).isEmpty();
         }
     }

@@ -29,7 +29,9 @@ final class TextsTest {
             int order = Arrays.compareUnsigned(bytes, Texts.escape(b).getBytes(StandardCharsets.UTF_8));
 
             assertThat(bytes).as("seed %d", seed).doesNotContain(0);
-            assertThat(Texts.unescape(new String(bytes, StandardCharsets.UTF_8))).as("seed %d", seed).isEqualTo(a);
+            assertThat(Texts.unescape(new String(bytes, StandardCharsets.UTF_8)))
+                    .as("seed %d", seed)
+                    .isEqualTo(a);
             assertThat(Integer.signum(order)).as("seed %d", seed).isEqualTo(Integer.signum(RowOrder.compareIds(a, b)));
             assertThat(Texts.escape(a).contains(Texts.escape(b)))
                     .as("seed %d", seed)
@@ -39,6 +41,9 @@ final class TextsTest {
 
     // String.contains would find half of a pair.
     private static boolean hasPoints(String text, String part) {
-        return Collections.indexOfSubList(text.codePoints().boxed().toList(), part.codePoints().boxed().toList()) >= 0;
+        return Collections.indexOfSubList(
+                        text.codePoints().boxed().toList(),
+                        part.codePoints().boxed().toList())
+                >= 0;
     }
 }

@@ -31,9 +31,11 @@ final class TlsTest {
     void aServerIsTrustedOnlyWithItsAuthorityAndUnderItsName() throws Exception {
         try (var server = PostgresServer.create()) {
             turnOnTls(server);
-            var query = "postgres?sslmode=verify-full&sslrootcert=" + server.data().resolve("server.crt");
+            var query =
+                    "postgres?sslmode=verify-full&sslrootcert=" + server.data().resolve("server.crt");
             var login = "postgres://" + PostgresServer.USER + ":" + server.password() + "@";
-            Function<String, PostgresSettings> at = rest -> PostgresSettings.of(PostgresUrl.parse(login + rest, null), "kontor");
+            Function<String, PostgresSettings> at =
+                    rest -> PostgresSettings.of(PostgresUrl.parse(login + rest, null), "kontor");
             var trusted = at.apply("127.0.0.1:" + server.port() + "/" + query);
 
             Schemas.open(trusted).close();
@@ -44,7 +46,9 @@ final class TlsTest {
                     "localhost:" + server.port() + "/" + query,
                     "127.0.0.1:" + server.port() + "/postgres?sslrootcert=system")) {
                 assertThatThrownBy(() -> Schemas.open(at.apply(rest)))
-                        .isInstanceOfSatisfying(KontorException.class, e -> assertThat(e.toString()).contains("KON-3801"));
+                        .isInstanceOfSatisfying(
+                                KontorException.class,
+                                e -> assertThat(e.toString()).contains("KON-3801"));
             }
         }
     }
@@ -52,13 +56,23 @@ final class TlsTest {
     private void turnOnTls(PostgresServer server)
             throws IOException, InterruptedException, GeneralSecurityException, SQLException {
         var file = folder.resolve("keys.p12");
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool", "-keystore", file.toString()));
-        command.addAll(List.of(
-                ("-genkeypair -keyalg EC -alias db -dname CN=db -ext san=ip:127.0.0.1 -storepass " + SECRET).split(" ", -1)));
+        var command = new ArrayList<>(
+                List.of(System.getProperty("java.home") + "/bin/keytool", "-keystore", file.toString()));
+        command.addAll(
+                List.of(("-genkeypair -keyalg EC -alias db -dname CN=db -ext san=ip:127.0.0.1 -storepass " + SECRET)
+                        .split(" ", -1)));
         assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
         var keys = KeyStore.getInstance(file.toFile(), SECRET.toCharArray());
-        write(server.data(), "server.crt", "CERTIFICATE", keys.getCertificate("db").getEncoded());
-        write(server.data(), "server.key", "PRIVATE KEY", keys.getKey("db", SECRET.toCharArray()).getEncoded());
+        write(
+                server.data(),
+                "server.crt",
+                "CERTIFICATE",
+                keys.getCertificate("db").getEncoded());
+        write(
+                server.data(),
+                "server.key",
+                "PRIVATE KEY",
+                keys.getKey("db", SECRET.toCharArray()).getEncoded());
         try (var connection = server.connect("postgres");
                 var statement = connection.createStatement()) {
             statement.execute("ALTER SYSTEM SET ssl = on");
@@ -71,7 +85,9 @@ final class TlsTest {
         var file = Files.writeString(
                 data.resolve(name),
                 "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
-                        .formatted(kind, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)));
+                        .formatted(
+                                kind,
+                                Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content)));
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         Files.setOwner(file, Files.getOwner(data));
     }

@@ -2,8 +2,6 @@ package kontor.store.postgres;
 
 import static kontor.kernel.port.Futures.await;
 import static kontor.testkit.contract.StoreFixtures.THING;
-import static kontor.testkit.contract.StoreFixtures.at;
-import static kontor.testkit.contract.StoreFixtures.created;
 import static kontor.testkit.contract.StoreFixtures.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -45,7 +43,8 @@ final class WriterTest {
 
     private static void assertRefused(CompletionStage<?> stage, String code) {
         assertThatThrownBy(() -> await(stage))
-                .isInstanceOfSatisfying(KontorException.class, e -> assertThat(e.code()).isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        KontorException.class, e -> assertThat(e.code()).isEqualTo(code));
     }
 
     private static String awaitTrouble(PostgresStore store) {
@@ -117,7 +116,8 @@ final class WriterTest {
     }
 
     private void awaitOpenWriter() {
-        while (Schemas.query(settings, "SELECT 1 FROM {schema}.message_position WHERE last_value > 0").isEmpty()) {
+        while (Schemas.query(settings, "SELECT 1 FROM {schema}.message_position WHERE last_value > 0")
+                .isEmpty()) {
             LockSupport.parkNanos(5_000_000);
         }
     }
@@ -157,7 +157,11 @@ final class WriterTest {
             var good = store.write(accepted(1, 1, 1, "good"));
             var fenced = store.write(accepted(2, 1, 1, "fenced"));
             var twice = store.write(accepted(3, 1, 1, "first"));
-            var large = store.write(accepted(4, 1, 1, new Random(1).ints(2_000).mapToObj(Integer::toHexString).collect(Collectors.joining())));
+            var large = store.write(accepted(
+                    4,
+                    1,
+                    1,
+                    new Random(1).ints(2_000).mapToObj(Integer::toHexString).collect(Collectors.joining())));
             var last = store.write(accepted(5, 1, 1, "last"));
             onMessage("NULL");
 
@@ -177,7 +181,8 @@ final class WriterTest {
             await(store.write(accepted(1, 1, 1, "a")));
 
             assertThat(Schemas.query(settings, "SHOW synchronous_commit")).containsExactly("off");
-            assertThat(Schemas.query(settings, "SELECT type FROM {schema}.message")).containsExactly("on");
+            assertThat(Schemas.query(settings, "SELECT type FROM {schema}.message"))
+                    .containsExactly("on");
         }
     }
 
@@ -191,7 +196,8 @@ final class WriterTest {
 
             var waiting = store.write(accepted(1, 2, 1, "b"));
             assertThat(awaitTrouble(store)).contains("KON-3805", "not the store that this node has opened");
-            assertThat(Schemas.query(settings, "SELECT id FROM {schema}.message")).isEmpty();
+            assertThat(Schemas.query(settings, "SELECT id FROM {schema}.message"))
+                    .isEmpty();
             Schemas.query(settings, "DROP SCHEMA {schema} CASCADE; ALTER SCHEMA " + away + " RENAME TO {schema}");
 
             await(waiting);
