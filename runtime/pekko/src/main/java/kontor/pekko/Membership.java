@@ -12,6 +12,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's membership in the cluster: joining, the list of members, and leadership. */
 final class Membership {
+    /** The threads of Pekko's own cluster actors, on which no shard or entity queues. */
+    static final String DISPATCHER = "pekko.actor.internal-dispatcher";
+
     private final ActorSystem<?> system;
     private final Cluster cluster;
     private final @Nullable ClusterSettings settings;
@@ -111,6 +115,32 @@ final class Membership {
         });
         var listener = system.systemActorOf(departures, "departures", Props.empty());
         cluster.subscriptions().tell(Subscribe.create(listener, ClusterEvent.MemberRemoved.class));
+    }
+
+    /** Runs the action once or twice when another node is declared dead. */
+    void onDead(Runnable action) {
+        Behavior<ClusterEvent.MemberEvent> deaths = Behaviors.receiveMessage(event -> {
+            // The gossip may skip the state in which a node is down.
+            boolean dead = event instanceof ClusterEvent.MemberRemoved removed
+                    ? removed.previousStatus().equals(MemberStatus.down())
+                    : event instanceof ClusterEvent.MemberDowned;
+            if (dead && !event.member().equals(cluster.selfMember())) {
+                action.run();
+            }
+            return Behaviors.same();
+        });
+        var listener = system.systemActorOf(deaths, "deaths", DispatcherSelector.fromConfig(DISPATCHER));
+        cluster.subscriptions().tell(Subscribe.create(listener, ClusterEvent.MemberEvent.class));
+    }
+
+    /** Whether every member has a role. Nodes of earlier versions lack those that came later. */
+    static boolean allHave(ActorSystem<?> system, String role) {
+        for (var member : Cluster.get(system).state().getMembers()) {
+            if (!member.hasRole(role)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether this node is the leader. During a partition, two nodes may both believe that they are. */

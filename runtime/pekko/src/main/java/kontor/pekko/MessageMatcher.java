@@ -10,7 +10,6 @@ import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.pekko.AwaitedTypes.Reach;
-import org.apache.pekko.cluster.typed.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -61,14 +60,7 @@ final class MessageMatcher {
 
     // Once such a node has left, the next owners of its shards give its waits addresses, and then search for them.
     private static boolean hasEarlierVersions(NodeContext node) {
-        if (node.settings().clustered()) {
-            for (var member : Cluster.get(node.system()).state().getMembers()) {
-                if (!member.hasRole(ROLE)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return node.settings().clustered() && !Membership.allHave(node.system(), ROLE);
     }
 
     // The stamps of two nodes differ as their clocks do, so it is enough that the wait existed when the message

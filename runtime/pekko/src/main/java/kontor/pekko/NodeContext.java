@@ -29,6 +29,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param ownership the epochs of the node's shards
  * @param localShards the shard actors that are up on this node
  * @param traffic the limit on messages to other nodes
+ * @param bundles sends submissions to other nodes together
+ * @param takeover holds runs back while the shards of a dead node start
  * @param guard calls the functions of rules for the shards
  * @param pause the pause of the node
  */
@@ -47,6 +49,8 @@ record NodeContext(
         Ownership ownership,
         LocalShards localShards,
         RemoteTraffic traffic,
+        Bundles bundles,
+        Takeover takeover,
         Guard guard,
         NodePause pause) {
     Model model() {

@@ -33,6 +33,8 @@ final class NodeSerializer extends SerializerWithStringManifest {
     private static final Map<Class<?>, String> NAMES = Map.ofEntries(
             Map.entry(Routed.Command.class, "command"),
             Map.entry(Routed.Submit.class, "submit"),
+            Map.entry(Routed.Bundle.class, "bundle"),
+            Map.entry(Bundles.Answers.class, "answers"),
             Map.entry(Routed.Operate.class, "operate"),
             Map.entry(Routed.Watch.class, "watch"),
             Map.entry(Routed.Ping.class, "ping"),

@@ -49,6 +49,9 @@ public final class PekkoNode implements AutoCloseable {
     /** Longer than all phases of Pekko's shutdown may take together. */
     private static final Duration STOP = Duration.ofSeconds(80);
 
+    /** How long runs give way to a takeover at most. */
+    private static final Duration TAKEOVER = Duration.ofSeconds(30);
+
     private final ActorSystem<Void> system;
     private final NodeContext context;
     private final Membership membership;
@@ -202,6 +205,8 @@ public final class PekkoNode implements AutoCloseable {
         var region = ClusterSharding.get(system).init(entity);
         var all = new TreeMap<>(connectors);
         all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
+        var localShards = new LocalShards();
+        var status = new NodeStatus(settings.shards(), meters);
         context.complete(new NodeContext(
                 system,
                 region,
@@ -213,10 +218,16 @@ public final class PekkoNode implements AutoCloseable {
                 settings,
                 new MessageFeed(store),
                 new AwaitedTypes(),
-                new NodeStatus(settings.shards(), meters),
+                status,
                 new Ownership(store, model.releases()),
-                new LocalShards(),
+                localShards,
                 new RemoteTraffic(system),
+                new Bundles(system, region, localShards),
+                new Takeover(
+                        settings.shards(),
+                        shard -> ShardProbe.ping(system, region, shard),
+                        status::executing,
+                        TAKEOVER),
                 new Guard(PlatformWorkers.SHARED),
                 pause));
         return context.join();
@@ -227,7 +238,8 @@ public final class PekkoNode implements AutoCloseable {
         PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (context.settings().clustered()) {
             context.feed().poll(context);
-            DeadProcesses.watch(system, seat);
+            membership.onDead(context.takeover()::begin);
+            DeadProcesses.watch(system, seat, context.takeover());
         }
     }
 

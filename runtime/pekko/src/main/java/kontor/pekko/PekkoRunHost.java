@@ -216,6 +216,10 @@ final class PekkoRunHost implements RunHost {
         execution.steps++;
         // A flag that the author's code has left would close the sockets and files that the step uses.
         Thread.interrupted();
+        // The wait would count against a rule's timeout.
+        if (execution.timeout == null) {
+            node.takeover().giveWay();
+        }
         if (!runs.isOpen() || execution.over) {
             abandon();
         }

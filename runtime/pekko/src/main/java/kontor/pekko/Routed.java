@@ -52,6 +52,12 @@ public sealed interface Routed {
         }
     }
 
+    /** Submissions for several shards that are probably on the same node as {@code shard}. */
+    record Bundle(int shard, List<Part> parts, ActorRef<Object> replyTo) implements ForFront {
+        /** A {@link Submit} whose answer carries its number. */
+        public record Part(long number, int shard, List<Message> messages, Duration patience) {}
+    }
+
     /** A message whose id was just generated, for a shard actor on this node. */
     record SubmitFresh(Message message, Duration patience, CompletableFuture<Object> answer) implements Inner {}
 

@@ -132,6 +132,7 @@ final class ShardActor {
                 submit(new ShardCommand.Submit(messages, wait.isPositive(), stamp, replyTo), wait);
             case Routed.SubmitFresh(var fresh, var wait, var answer) ->
                 submit(new ShardCommand.Submit(List.of(fresh), wait.isPositive(), null, answer, true), wait);
+            case Routed.Bundle bundle -> node.bundles().open(bundle);
             case Routed.Watch watch -> watch(watch);
             case Routed.Operate operate ->
                 handle(new ShardCommand.OperateRun(

@@ -2,9 +2,13 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.GetClusterShardingStats;
@@ -14,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that this node can reach the shards, wherever they are: all of them once at startup, then one per second in turn. Every
- * few seconds it also counts the shards of each node.
+ * few seconds it also finds out which node has which shards.
  */
 final class ShardProbe {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -59,12 +63,12 @@ final class ShardProbe {
     }
 
     private void probe(int shard) {
-        AskPattern.<Routed, Boolean>ask(
-                        node.region(),
-                        replyTo -> new Routed.Ping(shard, replyTo),
-                        TIMEOUT,
-                        node.system().scheduler())
-                .thenAccept(_ -> answered(shard));
+        ping(node.system(), node.region(), shard).thenAccept(_ -> answered(shard));
+    }
+
+    /** Completes when a shard is up, wherever it is. Fails after a few seconds. */
+    static CompletionStage<Boolean> ping(ActorSystem<?> system, ActorRef<Routed> region, int shard) {
+        return AskPattern.ask(region, replyTo -> new Routed.Ping(shard, replyTo), TIMEOUT, system.scheduler());
     }
 
     private synchronized void answered(int shard) {
@@ -90,9 +94,12 @@ final class ShardProbe {
                         node.system().scheduler())
                 .thenAccept(stats -> {
                     Map<Address, Integer> counts = new TreeMap<>(java.util.Comparator.comparing(Address::toString));
-                    stats.getRegions()
-                            .forEach((address, region) ->
-                                    counts.put(address, region.getStats().size()));
+                    var homes = new HashMap<Integer, Address>();
+                    stats.getRegions().forEach((address, region) -> {
+                        counts.put(address, region.getStats().size());
+                        region.getStats().keySet().forEach(shard -> homes.put(Integer.valueOf(shard), address));
+                    });
+                    node.bundles().setHomes(homes);
                     membership.setShardCounts(counts);
                 });
     }

@@ -20,6 +20,9 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
 final class SplitLease extends Lease {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
+    /** Lets the larger side ask first, whose resolver looks once a second. Pekko's own delay would also hold up one of two nodes. */
+    private static final Duration MINORITY_DELAY = Duration.ofSeconds(2);
+
     private final ExtendedActorSystem system;
     private final LeaseSettings settings;
 
@@ -36,8 +39,12 @@ final class SplitLease extends Lease {
 
     @Override
     public CompletionStage<Boolean> acquire() {
-        var patience = settings.timeoutSettings().getOperationTimeout();
-        return expel(Set.copyOf(Cluster.get(system).state().getUnreachable()), System.nanoTime() + patience.toNanos());
+        var state = Cluster.get(system).state();
+        var others = Set.copyOf(state.getUnreachable());
+        long until = System.nanoTime()
+                + settings.timeoutSettings().getOperationTimeout().toNanos();
+        var delay = others.size() * 2 > state.members().size() ? MINORITY_DELAY : Duration.ZERO;
+        return AsyncOps.later(delay, () -> expel(others, until));
     }
 
     // The database may have failed together with a node, and a standby may take over.

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
@@ -172,7 +173,9 @@ final class Submissions {
     private CompletionStage<List<Result>> submitToShard(
             int shard, List<Message> messages, @Nullable Instant stamp, Duration wait) {
         var submission = new Submission(shard, messages, stamp, System.nanoTime() + wait.toNanos());
-        return (node.settings().clustered() ? submitWithRetry(submission) : attempt(submission, ShardClient.TIMEOUT))
+        return (node.settings().clustered()
+                        ? withRetry(submission, this::firstAttempt)
+                        : attempt(submission, ShardClient.TIMEOUT))
                 .exceptionallyCompose(failure -> Futures.cause(failure) instanceof ShardClient.OutcomeUnknown lost
                         ? duplicates.confirmFromStore(messages, lost)
                         : CompletableFuture.failedStage(failure));
@@ -226,13 +229,30 @@ final class Submissions {
 
     // --- retries, in a cluster
 
+    // A retry travels alone, so that it does not wait for another shard. So do the parts of a batch, which must stay in
+    // order.
+    private CompletionStage<List<Result>> firstAttempt(Submission submission) {
+        if (submission.stamp() == null
+                && !node.status().isUp(submission.shard())
+                && Membership.allHave(node.system(), Bundles.ROLE)) {
+            var wait = submission.waitLeft();
+            var answer =
+                    node.bundles().submit(submission.shard(), submission.messages(), wait, wait.plus(ATTEMPT_TIMEOUT));
+            if (answer != null) {
+                return answer.thenCompose(effect -> results(effect, submission.messages()));
+            }
+        }
+        return attempt(submission, ATTEMPT_TIMEOUT);
+    }
+
     // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an
     // answer.
-    private CompletionStage<List<Result>> submitWithRetry(Submission submission) {
+    private CompletionStage<List<Result>> withRetry(
+            Submission submission, Function<Submission, CompletionStage<List<Result>>> attempt) {
         var trigger = new CompletableFuture<Void>();
         retryTriggers.add(trigger);
         var next = trigger.thenCompose(_ -> retryWhenUp(submission));
-        return attempt(submission, ATTEMPT_TIMEOUT)
+        return attempt.apply(submission)
                 .exceptionallyCompose(failure -> {
                     if (!(Futures.cause(failure) instanceof ShardClient.OutcomeUnknown)) {
                         return CompletableFuture.failedStage(failure);
@@ -291,8 +311,9 @@ final class Submissions {
                     ? CompletableFuture.completedStage(List.of())
                     : AsyncOps.later(
                             RETRY_PAUSE,
-                            () -> submitWithRetry(new Submission(
-                                    submission.shard(), missing, submission.stamp(), submission.until())));
+                            () -> withRetry(
+                                    new Submission(submission.shard(), missing, submission.stamp(), submission.until()),
+                                    again -> attempt(again, ATTEMPT_TIMEOUT)));
             return rest.thenCompose(results -> AsyncOps.each(
                     Stream.concat(stored.stream(), results.stream()).toList(),
                     result -> duplicates.afterResubmission(result, submission.waitLeft())));

@@ -22,7 +22,7 @@ final class SystemConfig {
         own.put("pekko.remote.artery.canonical.port", cluster.port());
         own.put("pekko.remote.artery.bind.hostname", cluster.bind());
         own.put("pekko.cluster.app-version", cluster.version());
-        own.put("pekko.cluster.roles", List.of(MessageMatcher.ROLE));
+        own.put("pekko.cluster.roles", List.of(MessageMatcher.ROLE, Bundles.ROLE));
         own.put(SameCluster.SHARDS, settings.shards());
         own.put(SameCluster.STORE, cluster.store());
         if (cluster.roster() != null) {

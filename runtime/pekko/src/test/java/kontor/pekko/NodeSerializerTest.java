@@ -216,6 +216,7 @@ class NodeSerializerTest {
         all.addAll(List.of(
                 Effect.Submitted.class,
                 Effect.Operated.class,
+                Bundles.Answers.class,
                 EntityState.class,
                 Allowance.class,
                 FlowFigures.class,

@@ -119,7 +119,8 @@ public final class WriteSizes {
         return STEP + Sizes.of(step.request()) + outcome(step.outcome());
     }
 
-    private static long outcome(@Nullable Outcome outcome) {
+    /** The bytes of an outcome, or 0 without one. */
+    public static long outcome(@Nullable Outcome outcome) {
         return switch (outcome) {
             case null -> 0;
             case Outcome.Done(var value) -> Sizes.of(value);
