@@ -60,6 +60,43 @@ class ClusterSectionTest {
                 .hasMessageContaining("expected one of off, on, anyhost");
     }
 
+    private static ClusterSettings onPostgres(String name, String value) {
+        return cluster(Map.of(
+                "KONTOR_STORE",
+                "postgres",
+                "KONTOR_POSTGRES_URL",
+                "jdbc:postgresql://127.0.0.1:1/kontor",
+                name,
+                value));
+    }
+
+    @Test
+    void aStoreWithARosterNeedsNoSeedsAndOnOneMachineNoPort() {
+        assertThat(cluster(Map.of()).roster()).isNull();
+        assertThat(onPostgres("KONTOR_ENV", "production").roster()).isNotNull();
+        assertThat(onPostgres("KONTOR_CLUSTER_SEEDS", "127.0.0.1:1").seeds()).isEmpty();
+        assertThat(onPostgres("KONTOR_ENV", "production").port()).isZero();
+        assertThat(onPostgres("KONTOR_CLUSTER_PORT", "25520").port()).isEqualTo(25520);
+        assertThat(onPostgres("KONTOR_CLUSTER_HOST", "127.0.0.2").port()).isEqualTo(25520);
+    }
+
+    @Test
+    void aPortInTheFileIsKeptEvenIfItIsTheDefault() throws IOException {
+        var variables =
+                Map.of("KONTOR_STORE", "postgres", "KONTOR_POSTGRES_URL", "jdbc:postgresql://127.0.0.1:1/kontor");
+        var file = folder.resolve("kontor.conf");
+        assertThat(NodeConfig.load(Files.writeString(file, "kontor.cluster.port = 25520"), variables)
+                        .cluster()
+                        .get()
+                        .port())
+                .isEqualTo(25520);
+        assertThat(NodeConfig.load(Files.writeString(file, "kontor.cluster.size = 2"), variables)
+                        .cluster()
+                        .get()
+                        .port())
+                .isZero();
+    }
+
     @Test
     void seedsAreTakenAsTheyAreGiven() {
         var cluster = cluster(Map.of(

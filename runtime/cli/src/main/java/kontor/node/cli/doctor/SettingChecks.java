@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import kontor.kernel.port.Roster;
 import kontor.node.config.NodeConfig;
 import kontor.node.config.Setting;
 import kontor.pekko.ClusterSettings;
@@ -34,9 +35,24 @@ final class SettingChecks {
     private static Diagnosis cluster(Supplier<ClusterSettings> settings) {
         try {
             var found = settings.get();
-            return Diagnosis.ok("cluster", "this node is " + found.host() + ":" + found.port());
+            var self = "this node is " + found.host() + (found.port() == 0 ? ", on a free port" : ":" + found.port());
+            return Diagnosis.ok("cluster", found.roster() == null ? self : self + "; " + listed(found.roster()));
         } catch (KontorException e) {
             return Diagnosis.note("cluster", e.toString(), "a node does not start here before this is corrected");
+        }
+    }
+
+    private static String listed(Roster roster) {
+        try (roster) {
+            var running = roster.entries().stream()
+                    .filter(entry -> !entry.expired())
+                    .map(entry -> entry.node().address())
+                    .toList();
+            return "nodes find each other in the store, which lists "
+                    + (running.isEmpty() ? "none that runs" : String.join(", ", running));
+        } catch (KontorException e) {
+            // The checks of the store say why.
+            return "nodes find each other in the store";
         }
     }
 
