@@ -57,13 +57,13 @@ final class Membership {
             if (reason.isPresent()) {
                 throw refused(reason.get(), settings, discovery);
             }
+            discovery.proceed();
             if (System.nanoTime() > until) {
                 throw new KontorException(
                         Code.CLUSTER_NOT_JOINED,
                         "this node (" + self.hostPort() + ") could not join a cluster within "
                                 + settings.patience().toSeconds() + " s. " + discovery.obstacles());
             }
-            discovery.proceed();
             pause();
         }
         if (!discovery.confirm()) {

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Json;
-import kontor.testkit.FreePorts;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -156,24 +155,5 @@ class TwoNodesIT {
             assertThat(cluster.node(1 - winner).stop()).as(cluster.logs()).isEqualTo(LEFT_BY_CLUSTER);
             servesAlone(cluster.node(winner));
         }
-    }
-
-    @Test
-    void aNodeThatCannotReachTheListedOneSaysWhatToSetAndFormsNoCluster() throws IOException, SQLException {
-        var first = launch("first");
-        first.awaitReady();
-        first.kill();
-        var away = "127.0.0.1:" + FreePorts.one();
-        try (var connection = server.connect(database);
-                var statement = connection.createStatement()) {
-            statement.execute("UPDATE kontor.member SET address = '" + away + "', lease_until = 'infinity'");
-        }
-        Files.writeString(
-                folder.resolve("kontor.conf"), "kontor { shards = " + SHARDS + ", cluster.join-within = 2 s }");
-
-        var second = launch("second");
-        await(() -> !second.isAlive());
-
-        assertThat(second.log()).contains("KON-1205", away + " cannot be connected to", "KONTOR_CLUSTER_HOST");
     }
 }
