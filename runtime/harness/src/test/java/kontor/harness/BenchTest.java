@@ -22,7 +22,8 @@ class BenchTest {
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]
             query --store postgres  | --store is for new nodes of track
-            query --nodes 2         | --nodes is for track and hot
+            query --nodes 2         | --nodes is for track, hot and failover
+            failover --nodes 1      | failover needs two nodes or more
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {
         var command = Command.run(arguments.split(" "));

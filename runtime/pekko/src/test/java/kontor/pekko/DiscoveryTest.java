@@ -61,13 +61,24 @@ class DiscoveryTest {
         var cluster = new ClusterSettings(
                 "127.0.0.1", port, "127.0.0.1", List.of(), null, "1.0.0", "memory", Duration.ofMillis(500), roster);
         var settings = new NodeSettings(
-                LocalCluster.SHARDS, 100, 100, 4, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(5), true);
+                LocalCluster.SHARDS,
+                100,
+                100,
+                4,
+                Duration.ofHours(1),
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(5),
+                true);
         var store = new SharedStore(LocalCluster.MODEL, LocalCluster.SHARDS).port();
 
-        assertThatThrownBy(() -> PekkoNode.start(LocalCluster.MODEL, store, List.of(), settings, cluster, new CountingMeters(), _ -> {}))
-                .isInstanceOfSatisfying(KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-1205"))
+        assertThatThrownBy(() -> PekkoNode.start(
+                        LocalCluster.MODEL, store, List.of(), settings, cluster, new CountingMeters(), _ -> {}))
+                .isInstanceOfSatisfying(
+                        KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-1205"))
                 .hasMessageContainingAll(
-                        own + " is the address of this node, too", away + " cannot be connected to", "KONTOR_CLUSTER_HOST");
+                        own + " is the address of this node, too",
+                        away + " cannot be connected to",
+                        "KONTOR_CLUSTER_HOST");
         assertThat(roster.closed).isTrue();
     }
 }

@@ -69,6 +69,11 @@ public final class Kontor implements Contender {
         return settings;
     }
 
+    /** Its nodes, in the order of their start. */
+    public List<Node> nodes() {
+        return nodes;
+    }
+
     /** Its first node. */
     public Node node() {
         return nodes.getFirst();

@@ -60,7 +60,7 @@ public final class Options {
             names = "--store",
             split = ",",
             paramLabel = "STORE",
-            description = "of track, hot, the signups and soak: embedded, postgres, cassandra")
+            description = "of track, hot, the signups, soak and failover: embedded, postgres, cassandra")
     private List<Store> stores = List.of();
 
     @Option(
@@ -122,7 +122,7 @@ public final class Options {
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "of track and hot: clusters on one Cassandra, or on --store, such as 1,2,3")
+            description = "of track, hot and failover: clusters on one Cassandra, or on --store, such as 1,2,3")
     List<Integer> nodes = List.of();
 
     @Option(
@@ -221,11 +221,19 @@ public final class Options {
                                 peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
                                 "the peers have no program for " + workloads
                                         + ", only for track, hot, signup, small-signup and growth"),
-                        unless(nodes.isEmpty() || onlyTrack, "--nodes is for track and hot, not for " + workloads),
+                        unless(
+                                nodes.isEmpty()
+                                        || workloads.stream()
+                                                .allMatch(one -> one.isTrack() || one == Workload.FAILOVER),
+                                "--nodes is for track, hot and failover, not for " + workloads),
+                        unless(
+                                !workloads.contains(Workload.FAILOVER)
+                                        || !(nodes.contains(1) || stores.contains(Store.EMBEDDED)),
+                                "failover needs two nodes or more, on postgres or cassandra"),
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, signup, small-signup and soak"),
+                                "--store is for new nodes of track, hot, signup, small-signup, soak and failover"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),
@@ -253,6 +261,10 @@ public final class Options {
         return stores.isEmpty()
                 ? List.of(nodes.isEmpty() ? Store.EMBEDDED : Store.CASSANDRA)
                 : stores.stream().distinct().toList();
+    }
+
+    List<Store> sharedStores() {
+        return stores.isEmpty() ? List.of(Store.CASSANDRA) : stores();
     }
 
     boolean hasSecondBuild() {

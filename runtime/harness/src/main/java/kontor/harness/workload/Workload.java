@@ -19,6 +19,7 @@ public enum Workload {
     QUERY(Readings::query),
     SEARCH(Search::run),
     RECOVER(Restarts::recover),
+    FAILOVER(Failover::run),
     START(Restarts::start),
     BACKUP(Backups::track),
     RESTORE(Backups::restore),
@@ -37,7 +38,7 @@ public enum Workload {
     }
 
     boolean hasStores() {
-        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == SOAK;
+        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == SOAK || this == FAILOVER;
     }
 
     boolean isTrack() {
