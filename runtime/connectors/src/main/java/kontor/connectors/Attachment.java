@@ -10,6 +10,7 @@ import jakarta.mail.internet.ParameterList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import kontor.kernel.file.FileStore;
@@ -26,9 +27,16 @@ record Attachment(FileStore files, StoredFile.About about) implements DataSource
             return List.of();
         }
         var files = FileStore.CURRENT.orElse(NoFiles.GIVEN);
-        return attached.stream()
-                .map(file -> new Attachment(files, files.about(file.id())))
-                .toList();
+        return attached.stream().map(file -> readable(files, file.id())).toList();
+    }
+
+    // Content that is missing would otherwise show only in the middle of the mail.
+    private static Attachment readable(FileStore files, String id) {
+        try (var _ = files.open(id)) {
+            return new Attachment(files, files.about(id));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     MimeBodyPart part() throws MessagingException {

@@ -39,6 +39,7 @@ import kontor.ingress.routes.messages.ApiRoutes;
 import kontor.ingress.routes.messages.ApiTokens;
 import kontor.ingress.routes.messages.EventStreams;
 import kontor.ingress.routes.messages.EventsRoutes;
+import kontor.ingress.routes.messages.LargeWebhooks;
 import kontor.ingress.routes.messages.StreamRoutes;
 import kontor.ingress.routes.messages.SubscriptionRoutes;
 import kontor.ingress.routes.messages.WebhookRoutes;
@@ -92,6 +93,7 @@ public final class Ingress implements AutoCloseable {
     private final RequestHandler handler;
     private final Function<Deployed, Router> routers;
     private final IdempotentReplies replies = new IdempotentReplies();
+    private final LargeWebhooks largeWebhooks = new LargeWebhooks();
     private final ApiTokens tokens;
     private final Authenticator authenticator;
     private final AnonymousLimit anonymous;
@@ -292,7 +294,7 @@ public final class Ingress implements AutoCloseable {
                                 settings.customers().publicPaths(),
                                 anonymous))
                 .routes());
-        routes.addAll(new WebhookRoutes(context, deployed.webhooks().incoming()).routes());
+        routes.addAll(new WebhookRoutes(context, deployed.webhooks().incoming(), largeWebhooks).routes());
         if (deployed.webhooks().subscribers() != null) {
             routes.addAll(new SubscriptionRoutes(context, deployed.webhooks().subscribers()).routes());
         }

@@ -15,6 +15,8 @@ import kontor.kernel.model.Model;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.content.FileMirror;
 import kontor.store.content.FileSettings;
@@ -34,6 +36,7 @@ final class NodeFiles implements AutoCloseable {
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofHours(6);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
+    private final NodeConfig config;
     private final @Nullable FileSettings settings;
     private final @Nullable BackupTarget backup;
 
@@ -50,6 +53,7 @@ final class NodeFiles implements AutoCloseable {
 
     /** Touches no place, and no store: a store ships its backup as soon as it is open. */
     NodeFiles(NodeConfig config) {
+        this.config = config;
         this.url = "http://" + config.http().host() + ":" + config.http().port();
         this.settings = FilesSection.read(config, this::url).orElse(null);
         this.backup = config.site().backup();
@@ -59,7 +63,13 @@ final class NodeFiles implements AutoCloseable {
     }
 
     private String url() {
-        return url;
+        var configured = config.http().customers().publicUrl();
+        if (configured == null && config.production()) {
+            throw new KontorException(
+                    Code.NO_PLACE_FOR_FILES,
+                    "a link needs the address at which others reach this node; set kontor.http.public-url (KONTOR_PUBLIC_URL)");
+        }
+        return configured == null ? url : configured;
     }
 
     /** Returns when the backup has the files of all that it is about to be sent. */

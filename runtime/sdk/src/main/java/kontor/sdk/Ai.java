@@ -1,5 +1,7 @@
 package kontor.sdk;
 
+import java.util.List;
+import java.util.stream.Stream;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
@@ -11,12 +13,14 @@ public final class Ai {
     private static final int MAX_TOKENS = 1024;
     private final @Nullable String model;
     private final int maxTokens;
+    private final List<StoredFile> files;
 
     Ai() {
-        this(null, MAX_TOKENS);
+        this(null, MAX_TOKENS, List.of());
     }
 
-    private Ai(@Nullable String model, int maxTokens) {
+    private Ai(@Nullable String model, int maxTokens, List<StoredFile> files) {
+        this.files = files;
         this.model = model;
         this.maxTokens = maxTokens;
     }
@@ -25,7 +29,7 @@ public final class Ai {
      * Returns a copy that uses another model, such as {@code large}. The configuration maps the name to a provider's model.
      */
     public Ai model(String name) {
-        return new Ai(name, maxTokens);
+        return new Ai(name, maxTokens, files);
     }
 
     /**
@@ -33,7 +37,13 @@ public final class Ai {
      * responds does not count.
      */
     public Ai maxTokens(int tokens) {
-        return new Ai(model, tokens);
+        return new Ai(model, tokens, files);
+    }
+
+    /** Returns a copy whose model sees one more file with the prompt: an image, a PDF or a text. Any other is refused (KON-1811). */
+    public Ai with(StoredFile file) {
+        return new Ai(
+                model, maxTokens, Stream.concat(files.stream(), Stream.of(file)).toList());
     }
 
     /**
@@ -41,7 +51,9 @@ public final class Ai {
      * is sent back once for correction, and then refused (KON-2424).
      */
     public <T> T generate(String prompt, Class<T> type) {
-        return Run.current().generate(prompt, type, model, maxTokens);
+        return files.isEmpty()
+                ? Run.current().generate(prompt, type, model, maxTokens)
+                : Run.current().generate(prompt, files, type, model, maxTokens);
     }
 
     /** Generates plain text. */

@@ -1,5 +1,7 @@
 package kontor.sdk;
 
+import java.time.Duration;
+import java.util.Map;
 import kontor.sdk.api.FetchRequest;
 import kontor.sdk.api.Fetched;
 import kontor.sdk.api.ShippoApi;
@@ -7,6 +9,7 @@ import kontor.sdk.api.SlackApi;
 import kontor.sdk.api.SqlApi;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.spi.Run;
+import org.jspecify.annotations.Nullable;
 
 /** Calls external services: {@code api.slack.send("sales", "New trial signup")}. Each call is a recorded step. */
 public final class Api {
@@ -48,6 +51,33 @@ public final class Api {
      * carries the same {@code Idempotency-Key}.
      */
     public Fetched fetch(FetchRequest request) {
-        return Run.current().call("fetch", "fetch", request, Fetched.class);
+        return Run.current().call("fetch", "fetch", recorded(request), Fetched.class);
+    }
+
+    /** Downloads a file with an HTTP {@code GET}; see {@link #fetchFile(FetchRequest)}. */
+    public StoredFile fetchFile(String url) {
+        return fetchFile(FetchRequest.get(url));
+    }
+
+    /**
+     * Like {@link #fetch(FetchRequest)}, but streams the response's body into a file, up to the size of the largest one. The file has the
+     * response's type, and the name in its {@code Content-Disposition}, or else the last part of the URL.
+     */
+    public StoredFile fetchFile(FetchRequest request) {
+        return Run.current().call("fetch", "download", recorded(request), StoredFile.class);
+    }
+
+    /** A request whose body is a file. In JSON, its id could not be told from a text. */
+    private record Upload(
+            String url,
+            String method,
+            Map<String, String> headers,
+            StoredFile file,
+            @Nullable Duration timeout) {}
+
+    private static Object recorded(FetchRequest request) {
+        return request.body() instanceof StoredFile file
+                ? new Upload(request.url(), request.method(), request.headers(), file, request.timeout())
+                : request;
     }
 }

@@ -1,6 +1,7 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,11 +17,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent.Kind;
+import kontor.kernel.file.NewFile;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
 import kontor.sdk.Lambdas.Opener;
+import kontor.sdk.StoredFile;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -94,6 +97,14 @@ public final class Rehearsal {
     /** Adds an entity that already exists, without triggering any rule. */
     public <E> Rehearsal given(Noun<E> noun, E entity) {
         return add(new StoryEvent.Given(noun, entity));
+    }
+
+    /** Stores a file that the story can refer to, as an upload would. */
+    public StoredFile file(String name, String type, byte[] content) {
+        return StoredFile.withId(provisions
+                .files
+                .put(new NewFile(name, type, null, null), new ByteArrayInputStream(content))
+                .id());
     }
 
     /** A message comes from outside. */

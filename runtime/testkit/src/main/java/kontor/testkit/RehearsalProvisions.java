@@ -11,11 +11,12 @@ import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
 import kontor.kernel.run.Provisions;
 
-/** The settings, secrets and databases of a rehearsal. Its resources live for one playthrough. */
+/** The settings, secrets, databases and files of a rehearsal. Its resources live for one playthrough. */
 final class RehearsalProvisions {
     private final ObjectNode settings = Json.object();
     private final Map<String, Supplier<String>> secrets = new HashMap<>();
 
+    final RehearsalFiles files = new RehearsalFiles();
     final RehearsalDatabases databases = new RehearsalDatabases();
 
     void setting(String name, Object value) {
@@ -35,7 +36,8 @@ final class RehearsalProvisions {
     <T> T during(Function<Provisions, T> story) {
         var resources = new Resources();
         try {
-            return story.apply(new Provisions(new Settings(settings), new Secrets(secrets), resources, databases));
+            return story.apply(
+                    new Provisions(new Settings(settings), new Secrets(secrets), resources, databases, files));
         } finally {
             resources.retireAll().forEach(retired -> close(retired.resource()));
         }

@@ -2,6 +2,8 @@ package kontor.testkit;
 
 import static kontor.testkit.Playthrough.join;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.sdk.StoredFile;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.words.Command;
@@ -105,6 +108,22 @@ public final class Rehearsed {
             }
         }
         return found;
+    }
+
+    // --- files
+
+    /** The name, type and size of a file. */
+    public StoredFile.About about(StoredFile file) {
+        return playthrough.outside().provisions().files().about(file.id());
+    }
+
+    /** The content of a file. */
+    public byte[] bytes(StoredFile file) {
+        try (var content = playthrough.outside().provisions().files().open(file.id())) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     // --- messages

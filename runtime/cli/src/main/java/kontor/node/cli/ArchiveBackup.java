@@ -1,12 +1,16 @@
 package kontor.node.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Locale;
 import kontor.kernel.model.Json;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.CarriedFiles;
 import kontor.node.restore.Timelines;
+import kontor.store.content.BackedUpFiles;
 import kontor.store.cut.Archives;
 import kontor.store.cut.ClusterBackup;
 import kontor.store.personal.KeyMirror;
@@ -22,13 +26,21 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
         progress.done("copying " + config.store().place() + " to " + Text.plain(place.address()));
         try (var store = config.store().asItIs(config.site());
                 var keys = new KeyMirror(config.personalKeys(), place)) {
+            var files = new CarriedFiles(store, config.personalKeys(), Path.of(System.getProperty("java.io.tmpdir")));
+            var copies = new BackedUpFiles(place);
+            Runnable beside = () -> {
+                files.copy(() -> CarriedFiles.placeOf(config), copies::place).ifPresent(progress::done);
+                keys.flushFor(store);
+            };
+            var retention = config.source().duration("backup.retention");
             var result = new ClusterBackup(
                             store,
                             config.site().shards(),
                             Timelines.findStore(store.plain()).orElse(""),
                             place,
-                            config.source().duration("backup.retention"))
-                    .make(() -> keys.flushFor(store), progress::update, notice -> progress.done(Text.plain(notice)));
+                            retention)
+                    .make(beside, progress::update, notice -> progress.done(Text.plain(notice)));
+            files.prune(copies, Instant.now(), retention);
             return json ? json(result) : text(result);
         } finally {
             progress.clear();

@@ -73,7 +73,7 @@ final class ArchiveRestoration {
         try (var store = open(config.store(), shared ? config.data() : steps.folder(), manifest);
                 var filling = Filling.of(config, store, manifest.shards())) {
             fill(filling, manifest);
-            var result = check(store, manifest, keys);
+            var result = check(store, manifest, keys, steps::restoreFiles);
             if (result.problems().isEmpty()) {
                 pause(store, result, manifest);
                 filling.allowStart();
@@ -90,7 +90,7 @@ final class ArchiveRestoration {
         var keys = steps.scratchKeys();
         KeyRestore.requireMasterKey(place, keys);
         try (var store = scratchCopy(manifest)) {
-            var result = check(store, manifest, keys);
+            var result = check(store, manifest, keys, steps::checkFiles);
             result.problems().addAll(archives.audit(progress::update));
             return result;
         } finally {
@@ -119,19 +119,23 @@ final class ArchiveRestoration {
         filling.finish();
     }
 
-    private Result check(JournalStore store, Manifest manifest, PersonalSettings keys) throws IOException {
+    private Result check(JournalStore store, Manifest manifest, PersonalSettings keys, Restoration.FilesStep files)
+            throws IOException {
         progress.done("verifying the store of " + manifest.moment());
-        boolean isNewest = archives.lastUpTo(null).filter(manifest.moment()::isBefore).isEmpty();
+        boolean isNewest =
+                archives.lastUpTo(null).filter(manifest.moment()::isBefore).isEmpty();
         var restored = new Restored(manifest.moment(), 0, isNewest, manifest.shards(), List.of());
-        var result = steps.check(store, restored, keys);
+        var result = steps.check(store, restored, keys, files);
         result.remarks().addAll(archives.unfinished());
         if (manifest.shards() != config.site().shards()) {
-            result.remarks().add("the store has " + manifest.shards() + " shards: set kontor.shards to that for its nodes");
+            result.remarks()
+                    .add("the store has " + manifest.shards() + " shards: set kontor.shards to that for its nodes");
         }
         return result;
     }
 
-    // The newest archive shows what was done after an older one. Its damage may be the very reason to restore the older.
+    // The newest archive shows what was done after an older one. Its damage may be the very reason to restore the
+    // older.
     private void pause(JournalStore store, Result result, Manifest manifest) throws IOException {
         JournalStore abandoned = null;
         try {

@@ -8,7 +8,10 @@ import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.CarriedFiles;
 import kontor.sdk.spi.Code;
+import kontor.store.content.FileCopies;
+import kontor.store.place.Places;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -134,6 +137,7 @@ final class BackupCommand extends BaseCommand {
     private int copy(NodeConfig config, Path file) {
         long bytes = config.store().backup(config.site(), file);
         var made = file.toAbsolutePath().normalize().toString();
+        copyFiles(config, Path.of(made + ".files"));
         out().println(
                         json
                                 ? Json.text(Json.object().put("file", made).put("bytes", bytes))
@@ -145,5 +149,14 @@ final class BackupCommand extends BaseCommand {
                     + ", which are not in the backup; see docs/personal-data.md");
         }
         return ExitCode.OK;
+    }
+
+    // After the snapshot, so that every file to which it refers is there.
+    private void copyFiles(NodeConfig config, Path beside) {
+        new FileCopies(CarriedFiles.placeOf(config), Places.folder(beside), beside.resolveSibling(".")).copyMissing();
+        if (Files.exists(beside)) {
+            err().println("the stored files are in " + beside + "; restore that folder as " + FileCopies.FOLDER
+                    + ", beside kontor.db");
+        }
     }
 }

@@ -40,6 +40,8 @@ public final class Commands {
                 new EventsCommand(),
                 new ExportCommand(),
                 new ImportCommand(),
+                new UploadCommand(),
+                new DownloadCommand(),
                 new KeysCommand(),
                 new BackupCommand(),
                 new RestoreCommand(),

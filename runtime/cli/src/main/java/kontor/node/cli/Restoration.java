@@ -16,10 +16,12 @@ import kontor.node.Businesses;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.CarriedFiles;
 import kontor.node.release.DeployedModel;
 import kontor.node.restore.AfterRestore;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.content.BackedUpFiles;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyRestore;
 import kontor.store.personal.PersonalSettings;
@@ -85,7 +87,7 @@ final class Restoration {
     Result restore(@Nullable Instant at) throws IOException {
         try {
             var keys = keysOfNode();
-            var result = check(build(at, keys), keys);
+            var result = check(build(at, keys), keys, this::restoreFiles);
             if (result.problems().isEmpty()) {
                 result.remarks().addAll(pause(result.restored()));
             }
@@ -123,7 +125,7 @@ final class Restoration {
     Result rehearse() throws IOException {
         try {
             var keys = scratchKeys();
-            var result = check(build(null, keys), keys);
+            var result = check(build(null, keys), keys, this::checkFiles);
             result.problems().addAll(backupOf(config).audit(place, progress::update));
             return result;
         } finally {
@@ -156,14 +158,42 @@ final class Restoration {
         return restored;
     }
 
-    private Result check(Restored restored, PersonalSettings keys) throws IOException {
+    private Result check(Restored restored, PersonalSettings keys, FilesStep files) throws IOException {
         try (var store = open(folder(), restored)) {
-            return check(store, restored, keys);
+            return check(store, restored, keys, files);
         }
     }
 
+    /** Deals with the files of a store that is verified. */
+    @FunctionalInterface
+    interface FilesStep {
+        void run(CarriedFiles files, Result result);
+    }
+
+    /** Copies the files back. A missing one must not cost the whole store. */
+    void restoreFiles(CarriedFiles files, Result result) {
+        if (result.problems().isEmpty()) {
+            progress.update("copying the files");
+            files.copy(new BackedUpFiles(place)::place, this::filesOfNode).ifPresent(result.remarks()::add);
+        }
+    }
+
+    void checkFiles(CarriedFiles files, Result result) {
+        files.check(new BackedUpFiles(place).place()).ifPresent(result.problems()::add);
+    }
+
+    // Like that of the keys, a folder inside the data folder moves up with the store.
+    private Place filesOfNode() {
+        var configured = CarriedFiles.placeOf(config);
+        var data = config.data().toAbsolutePath().normalize();
+        var address = Path.of(configured.address());
+        return !config.store().shared() && address.startsWith(data)
+                ? Places.folder(folder().resolve(data.relativize(address)))
+                : configured;
+    }
+
     /** Restores the keys for a store, and verifies it. */
-    Result check(JournalStore store, Restored restored, PersonalSettings keys) throws IOException {
+    Result check(JournalStore store, Restored restored, PersonalSettings keys, FilesStep files) throws IOException {
         var remarks = new ArrayList<String>();
         restored.bypassed().forEach(item -> remarks.add(item + "; an earlier base was used instead"));
         var restoredKeys = KeyRestore.run(place, keys, store);
@@ -185,7 +215,9 @@ final class Restoration {
             progress.update("verifying: " + String.format(Locale.ROOT, "%,d entities", count));
         })));
         problems.addAll(restoredKeys.problems());
-        return new Result(restored, entities[0], problems, remarks);
+        var result = new Result(restored, entities[0], problems, remarks);
+        files.run(new CarriedFiles(store, keys, work.resolve("files-spool")), result);
+        return result;
     }
 
     private JournalStore open(Path folder, Restored restored) {

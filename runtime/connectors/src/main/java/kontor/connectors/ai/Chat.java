@@ -3,6 +3,7 @@ package kontor.connectors.ai;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.langchain4j.data.message.ChatMessage;
+import dev.langchain4j.data.message.PdfFileContent;
 import dev.langchain4j.http.client.jdk.JdkHttpClientBuilder;
 import dev.langchain4j.model.anthropic.AnthropicChatModel;
 import dev.langchain4j.model.chat.ChatModel;
@@ -90,6 +91,9 @@ final class Chat {
 
     /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
     ObjectNode ask(ModelRequest question, Served served) throws Exception {
+        if (ollama != null && question.files().stream().anyMatch(PdfFileContent.class::isInstance)) {
+            throw ModelFiles.refusal("Ollama reads no PDF; give it the text, or images of the pages");
+        }
         var errors = new ModelErrors(served, provider);
         var spent = new TokenUsage(0, 0);
         var misfits = 0;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.langchain4j.data.message.AiMessage;
 import dev.langchain4j.data.message.ChatMessage;
 import dev.langchain4j.data.message.SystemMessage;
+import dev.langchain4j.data.message.TextContent;
 import dev.langchain4j.data.message.UserMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,9 @@ final class ChatMessages {
                     "Answer with one JSON value that fits this JSON Schema, and with nothing else: no explanation, no"
                             + " code fence.\n" + Json.text(promptSchema)));
         }
-        messages.add(UserMessage.from(question.prompt()));
+        var parts = new ArrayList<>(question.files());
+        parts.add(TextContent.from(question.prompt()));
+        messages.add(UserMessage.from(parts));
         var repair = question.repair();
         if (repair != null) {
             messages.add(AiMessage.from(text(repair.path("answer"))));

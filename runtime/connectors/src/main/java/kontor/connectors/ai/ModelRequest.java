@@ -1,6 +1,8 @@
 package kontor.connectors.ai;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.langchain4j.data.message.Content;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param maxTokens the maximum length of the answer
  * @param repair the previous answer and its problems, as {@code {"answer", "problems": [{"pointer", "detail"}]}}; null in the
  *     first request
+ * @param files the files that the model sees
  */
 record ModelRequest(
         String prompt,
         @Nullable JsonNode schema,
         @Nullable String model,
         int maxTokens,
-        @Nullable JsonNode repair) {
+        @Nullable JsonNode repair,
+        List<Content> files) {
     private static final int MAX_TOKENS = 1024;
 
     static ModelRequest of(JsonNode request) {
@@ -27,6 +31,7 @@ record ModelRequest(
                 request.hasNonNull("schema") ? request.get("schema") : null,
                 request.hasNonNull("model") ? request.get("model").asText() : null,
                 request.path("maxTokens").asInt(MAX_TOKENS),
-                request.hasNonNull("repair") ? request.get("repair") : null);
+                request.hasNonNull("repair") ? request.get("repair") : null,
+                ModelFiles.of(request.path("files")));
     }
 }

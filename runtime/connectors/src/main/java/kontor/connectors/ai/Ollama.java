@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.langchain4j.data.message.AiMessage;
 import dev.langchain4j.data.message.ChatMessage;
+import dev.langchain4j.data.message.ImageContent;
 import dev.langchain4j.data.message.SystemMessage;
+import dev.langchain4j.data.message.TextContent;
 import dev.langchain4j.data.message.UserMessage;
 import dev.langchain4j.exception.HttpException;
 import dev.langchain4j.http.client.HttpClient;
 import dev.langchain4j.http.client.HttpMethod;
 import dev.langchain4j.http.client.HttpRequest;
 import dev.langchain4j.model.output.TokenUsage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,8 +85,21 @@ final class Ollama {
         return switch (message) {
             case SystemMessage system -> Json.object().put("role", "system").put("content", system.text());
             case AiMessage earlier -> Json.object().put("role", "assistant").put("content", earlier.text());
-            default -> Json.object().put("role", "user").put("content", ((UserMessage) message).singleText());
+            default -> ofUser((UserMessage) message);
         };
+    }
+
+    private static ObjectNode ofUser(UserMessage message) {
+        var json = Json.object().put("role", "user");
+        var texts = new ArrayList<String>();
+        for (var part : message.contents()) {
+            if (part instanceof TextContent text) {
+                texts.add(text.text());
+            } else if (part instanceof ImageContent image) {
+                json.withArrayProperty("images").add(image.image().base64Data());
+            }
+        }
+        return json.put("content", String.join("\n\n", texts));
     }
 
     private @Nullable JsonNode post(ObjectNode body) {

@@ -62,6 +62,12 @@ public final class FetchConnector implements Connector {
         clients = OnFirstUse.of(() -> Clients.guardedBy(guard));
     }
 
+    /** Turns a successful response into the step's answer. */
+    @FunctionalInterface
+    private interface Reader {
+        JsonNode read(Response response, String what) throws IOException;
+    }
+
     /** A client that resolves names through the guard, and an unguarded one for addresses that the configuration chose. */
     private record Clients(OkHttpClient guarded, OkHttpClient unguarded) {
         static Clients guardedBy(AddressGuard guard) {
@@ -84,18 +90,20 @@ public final class FetchConnector implements Connector {
     }
 
     /**
-     * {@code fetch}: a {@link kontor.sdk.api.FetchRequest} to a {@link kontor.sdk.api.Fetched}. Refused with KON-4120
+     * {@code fetch}: a {@link kontor.sdk.api.FetchRequest} to a {@link kontor.sdk.api.Fetched}; {@code download}: to the id of a file. Refused with KON-4120
      * (status 400 or more), KON-4121 (not a public address), KON-4122 (too large), KON-4123 (no JSON), KON-4124 (too many
      * redirects), KON-4125 (cannot be sent), KON-4002 (another operation).
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
-        if (!operation.equals("fetch")) {
-            throw Connector.unknownOperation(NAME, operation, "fetch");
-        }
+        Reader reader = switch (operation) {
+            case "fetch" -> responses::read;
+            case "download" -> (response, _) -> FileTransfer.store(response, idempotencyKey);
+            default -> throw Connector.unknownOperation(NAME, operation, "fetch, download");
+        };
         var validated = ValidatedRequest.of(request, timeout);
         try {
-            return follow(validated, idempotencyKey);
+            return follow(validated, idempotencyKey, reader);
         } catch (AddressGuard.NotPublic e) {
             throw new KontorException(Code.FETCH_ADDRESS_NOT_PUBLIC, secrets.mask(e.getMessage()));
         } catch (KontorException e) {
@@ -106,7 +114,7 @@ public final class FetchConnector implements Connector {
         }
     }
 
-    private JsonNode follow(ValidatedRequest validated, String key) throws IOException {
+    private JsonNode follow(ValidatedRequest validated, String key, Reader reader) throws IOException {
         var url = validated.url();
         var request = request(validated, key);
         var until = System.nanoTime() + validated.timeout().toNanos();
@@ -114,7 +122,7 @@ public final class FetchConnector implements Connector {
             try (var response = send(request, until)) {
                 var next = redirect(response, url);
                 if (next == null) {
-                    return answer(response, describe(request.method(), url));
+                    return answer(response, describe(request.method(), url), reader);
                 }
                 request = redirected(request, response.code(), url, next);
                 url = next;
@@ -190,10 +198,10 @@ public final class FetchConnector implements Connector {
         return Redirects.leavesServer(from, to) ? Redirects.withoutSecrets(next.build()) : next.build();
     }
 
-    private JsonNode answer(Response response, String what) throws IOException {
+    private static JsonNode answer(Response response, String what, Reader reader) throws IOException {
         var status = response.code();
         if (status < 400) {
-            return responses.read(response, what);
+            return reader.read(response, what);
         }
         var said = what + " answered " + status + ": " + ResponseReader.excerpt(response);
         if (status >= 500 || TRANSIENT.contains(status)) {

@@ -53,7 +53,12 @@ record ValidatedRequest(
                 url(request.path("url").asText()),
                 method,
                 headers,
-                body(method, request.path("body"), headers.get("Content-Type")),
+                request.has("file") && !WITHOUT_BODY.contains(method)
+                        ? FileTransfer.body(request.get("file").asText(), headers.get("Content-Type"))
+                        : body(
+                                method,
+                                request.path(request.has("file") ? "file" : "body"),
+                                headers.get("Content-Type")),
                 timeout(request.path("timeout"), usual));
     }
 

@@ -12,6 +12,7 @@ import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
 import kontor.kernel.webhook.IncomingWebhook;
+import kontor.kernel.webhook.WebhookBodies;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;

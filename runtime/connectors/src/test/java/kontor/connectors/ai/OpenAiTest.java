@@ -25,6 +25,7 @@ import dev.langchain4j.model.openai.OpenAiChatRequestParameters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Limit;
@@ -146,7 +147,7 @@ class OpenAiTest {
 
     @Test
     void openAiItselfGetsTheTokenLimitUnderItsNewName() {
-        var question = new ModelRequest("Review this", null, null, 300, null);
+        var question = new ModelRequest("Review this", null, null, 300, null, List.of());
         var served = new Served("openai", "gpt-6-luna", null, null);
         for (var url : Arrays.asList(null, "https://api.openai.com/", "https://api.openai.com/v1")) {
             var chat = new Chat(new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA), Duration.ofSeconds(1));
@@ -172,7 +173,10 @@ class OpenAiTest {
     void whereOpenAisModelsAnswerTheLimitHasItsNewName(String url, String base, boolean newName) {
         var provider = new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA);
         var parameters = new Chat(provider, Duration.ofSeconds(1))
-                .parameters(new ModelRequest("?", null, null, 300, null), new Served("a", "m", null, null), null);
+                .parameters(
+                        new ModelRequest("?", null, null, 300, null, List.of()),
+                        new Served("a", "m", null, null),
+                        null);
 
         assertThat(provider.base()).isEqualTo(base);
         assertThat(parameters instanceof OpenAiChatRequestParameters of && of.maxCompletionTokens() != null)

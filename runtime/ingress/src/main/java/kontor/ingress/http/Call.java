@@ -212,12 +212,17 @@ public final class Call {
         if (declared.isPresent() && declared.getAsLong() > maxBytes) {
             throw tooLarge(maxBytes);
         }
+        var bytes = nextBytes(maxBytes + 1);
+        if (bytes.length > maxBytes) {
+            throw tooLarge(maxBytes);
+        }
+        return bytes;
+    }
+
+    /** Returns this many further bytes of the body, or fewer at its end. Refused (KON-1400) if the client stops before that. */
+    public byte[] nextBytes(int count) {
         try {
-            var bytes = body.read(maxBytes + 1);
-            if (bytes.length > maxBytes) {
-                throw tooLarge(maxBytes);
-            }
-            return bytes;
+            return body.read(count);
         } catch (IOException e) {
             throw new KontorException(Code.MALFORMED_REQUEST, String.valueOf(e.getMessage()), e);
         }

@@ -163,7 +163,7 @@ public final class Flow {
             var connector = owner.substring(API.length(), owner.length() - "Api".length())
                     .toLowerCase(Locale.ROOT);
             found.add(new Does("calls", connector + "." + name));
-        } else if (owner.equals("kontor/sdk/Api") && name.equals("fetch")) {
+        } else if (owner.equals("kontor/sdk/Api") && name.startsWith("fetch")) {
             found.add(new Does("calls", "fetch"));
         } else if (owner.equals("kontor/sdk/Ai") && (name.equals("generate") || name.equals("embed"))) {
             found.add(new Does("calls", "ai." + name));

@@ -21,6 +21,17 @@ public record FileForm() implements Form {
         return isIn(field.form());
     }
 
+    /** Whether a value of a shape can hold a file, at any depth. */
+    public static boolean isWithin(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct struct ->
+                struct.fields().stream().anyMatch(field -> isIn(field) || isWithin(field.shape()));
+            case Shape.ListOf(var element) -> isWithin(element);
+            case Shape.MapOf(var member) -> isWithin(member);
+            default -> false;
+        };
+    }
+
     private static boolean isIn(@Nullable Form form) {
         return form instanceof FileForm
                 || (form instanceof Forms.Elements(var element) && isIn(element))

@@ -1,19 +1,24 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.FilterInputStream;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import kontor.kernel.file.FileIds;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.run.RunHost.End;
+import kontor.kernel.webhook.IncomingWebhook;
+import kontor.kernel.webhook.WebhookBodies;
 import kontor.sdk.KontorException;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
@@ -21,6 +26,9 @@ import kontor.sdk.spi.FileAccess;
 
 /** The methods of a file in a rule's body, as steps. No step records a file's content, which never changes. */
 final class FileSteps implements FileAccess {
+    private static final Set<String> PASSING = Code.ids(
+            Code.PLACE_AWAY, Code.PLACE_REFUSES, Code.NO_PLACE_FOR_FILES, Code.FILE_CUT_OFF, Code.FILE_DAMAGED);
+
     private final RunHost host;
     private final Steps steps;
 
@@ -58,7 +66,8 @@ final class FileSteps implements FileAccess {
         if (!host.hasStore()) {
             steps.journal().differs("it reads the content of a file, which a check does not have");
         }
-        return new FilterInputStream(unrecorded(() -> store().open(id))) {
+        var in = unrecorded(() -> store().open(id));
+        return new InputStream() {
             @Override
             public int read() {
                 return unrecorded(in::read);
@@ -68,6 +77,11 @@ final class FileSteps implements FileAccess {
             public int read(byte[] bytes, int offset, int length) {
                 return unrecorded(() -> in.read(bytes, offset, length));
             }
+
+            @Override
+            public void close() throws IOException {
+                in.close();
+            }
         };
     }
 
@@ -76,6 +90,19 @@ final class FileSteps implements FileAccess {
         if (!FileIds.mentioned(value).isEmpty()) {
             FileIds.declared(shape, value).values().forEach(this::about);
         }
+    }
+
+    /** Returns the message that a rule gets. That of a large webhook has only a part of the parsed body, and the bytes as a file. */
+    Message withWholeBody(Message message) {
+        var raw = message.data().path("raw");
+        if (!message.type().equals(IncomingWebhook.RECEIVED)
+                || !raw.path("encoding").asText().equals("file")) {
+            return message;
+        }
+        var type = message.data().at("/headers/content-type").textValue();
+        var bytes = StoredFile.withId(raw.path("content").asText()).bytes();
+        ObjectNode data = message.data().deepCopy();
+        return message.as(message.type(), data.set("body", WebhookBodies.parse(type, bytes)));
     }
 
     private FileStore store() {
@@ -103,6 +130,13 @@ final class FileSteps implements FileAccess {
             throw endAttempt(e);
         } catch (Exception e) {
             throw endAttempt(new KontorException(Code.PLACE_AWAY, "a file cannot be read: " + e, e));
+        }
+    }
+
+    /** Ends the attempt if a connector has failed at a file, and may succeed later. Otherwise its refusal is the step's answer. */
+    static void endAttemptIfAway(RunJournal journal, KontorException refusal) {
+        if (PASSING.contains(refusal.code())) {
+            journal.finish(new End.Threw(refusal.code(), String.valueOf(refusal.getMessage())));
         }
     }
 

@@ -43,6 +43,7 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Unless;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
@@ -148,7 +149,7 @@ public final class KernelRun implements Run {
         }
         return rule.flow().collect() instanceof FlowControl.Batch
                 ? BatchInput.load(ticket, steps, host)
-                : steps.code().translate(steps.message());
+                : new FileSteps(host, steps).withWholeBody(steps.code().translate(steps.message()));
     }
 
     NounModel noun(String name) {
@@ -407,7 +408,12 @@ public final class KernelRun implements Run {
 
     @Override
     public <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens) {
-        return models.generate(prompt, type, model, maxTokens);
+        return generate(prompt, List.of(), type, model, maxTokens);
+    }
+
+    @Override
+    public <T> T generate(String prompt, List<StoredFile> files, Class<T> type, @Nullable String model, int maxTokens) {
+        return models.generate(prompt, files, type, model, maxTokens);
     }
 
     @Override

@@ -19,6 +19,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.sdk.Embedding;
 import kontor.sdk.KontorException;
+import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +41,13 @@ final class ModelSteps {
     /** A model's answer as a value, or the problems that it has. */
     private record Validation<T>(@Nullable T value, List<Problem> problems) {}
 
-    <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens) {
+    <T> T generate(String prompt, List<StoredFile> files, Class<T> type, @Nullable String model, int maxTokens) {
         var request = Json.object().put("prompt", prompt);
         request.set("schema", type == String.class ? Json.of(null) : JsonSchema.of(shape(type)));
         request.put("model", model).put("maxTokens", maxTokens);
+        if (!files.isEmpty()) {
+            request.set("files", Json.of(files));
+        }
         var first = answer(request, UnaryOperator.identity());
         var validation = validate(first, type);
         return validation.value() != null ? validation.value() : repair(request, first, validation.problems(), type);

@@ -423,6 +423,7 @@ final class Steps {
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));
         } catch (KontorException e) {
+            FileSteps.endAttemptIfAway(journal, e);
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
             journal.finish(

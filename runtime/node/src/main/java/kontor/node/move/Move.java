@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kontor.kernel.archive.Bookmark;
 import kontor.kernel.archive.Item;
 import kontor.kernel.archive.ItemSink;
 import kontor.node.JournalKeyRing;
+import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.Mark.State;
 import kontor.node.restore.Timelines;
@@ -18,6 +20,7 @@ import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.archive.StoreArchive;
+import kontor.store.content.FileCopies;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.MovedPositions;
 import kontor.store.personal.KeyMove;
@@ -72,6 +75,10 @@ public final class Move {
                 requireStopped(from, source, sign);
             }
             keys.check();
+            if (FileCopies.areIn(source)) {
+                // Refuses before anything is marked.
+                Stream.of(from, to).forEach(CarriedFiles::placeOf);
+            }
             try (var target = to.store().asTarget(to.site())) {
                 new Move(from, to, source, target, listener).run(mark, sign, keys);
             }
@@ -285,6 +292,7 @@ public final class Move {
 
     private void copyFiles(KeyMove keys, SqlFiles sql) throws IOException {
         copyKeys(keys, listener);
+        copyStoredFiles();
         for (var name : sql.copy()) {
             listener.say("the embedded database '" + name + "' of api.sql is in "
                     + to.data().resolve("sql")
@@ -292,6 +300,21 @@ public final class Move {
                             ? ". Nodes cannot share it: in production, load it into a database server and configure"
                                     + " kontor.sql." + name
                             : ""));
+        }
+    }
+
+    private void copyStoredFiles() {
+        var files = new CarriedFiles(source, from.personalKeys(), FilesSection.spool(to));
+        if (!files.exist()) {
+            return;
+        }
+        var here = CarriedFiles.placeOf(from);
+        var there = CarriedFiles.placeOf(to);
+        listener.progress("copying the files");
+        files.copy(() -> here, () -> there).ifPresent(listener::say);
+        if (!here.address().equals(there.address())) {
+            listener.say("the files are copied to " + there.address() + ". Forgetting does not reach those in "
+                    + here.address());
         }
     }
 

@@ -4,25 +4,40 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static kontor.node.change.Operator.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import jakarta.mail.Multipart;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kontor.kernel.model.FileForm;
+import kontor.kernel.model.Json;
 import kontor.node.Businesses;
 import kontor.node.KontorNode;
+import kontor.node.change.Sources;
 import kontor.node.config.NodeConfig;
 import kontor.node.files.Visitor.Answer;
 import kontor.node.personal.Practice;
+import kontor.node.restore.Mailbox;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -44,14 +59,22 @@ final class FilesTest {
     @TempDir
     static Path folder;
 
+    private static final Map<String, byte[]> POSTED = new ConcurrentHashMap<>();
+    private static Mailbox mailbox;
+    private static HttpServer partner;
     private static KontorNode node;
     private static Visitor root;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        var conf = Files.writeString(folder.resolve("kontor.conf"), """
+        mailbox = new Mailbox();
+        partner = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", FilesTest::answer);
+        partner.start();
+        var conf = Files.writeString(folder.resolve("kontor.conf"), mailbox.settings() + """
                 kontor {
                   shards = 4
+                  fetch.allow = ["127.0.0.1"]
                   files.max-size = 4 MiB
                   http.roles {
                     curator { read = [Album], write = [Album] }
@@ -60,7 +83,15 @@ final class FilesTest {
                     host { read = [Guest], write = [Guest] }
                   }
                 }""");
-        var config = NodeConfig.load(conf, Map.of("KONTOR_HTTP_KEYS", "root=" + KEY));
+        var config = NodeConfig.load(
+                conf,
+                Map.of(
+                        "KONTOR_HTTP_KEYS",
+                        "root=" + KEY,
+                        "KONTOR_OPENAI_URL",
+                        partnerUrl() + "/v1",
+                        "KONTOR_AI_MODEL",
+                        "seeing"));
         node = KontorNode.start(
                 config.withData(folder.resolve("data")).withPort(0),
                 Businesses.load(List.of(Studio.SOURCES.jar(folder))));
@@ -68,8 +99,33 @@ final class FilesTest {
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         node.close();
+        partner.stop(0);
+        mailbox.close();
+    }
+
+    private static String partnerUrl() {
+        return "http://127.0.0.1:" + partner.getAddress().getPort();
+    }
+
+    /** Has a photo to download, and answers anything that is posted as a model would. */
+    private static void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var isGet = exchange.getRequestMethod().equals("GET");
+            POSTED.put(
+                    exchange.getRequestURI().getPath(),
+                    exchange.getRequestBody().readAllBytes());
+            var body = isGet
+                    ? Studio.photo(2_000_000, 5)
+                    : "{'choices':[{'message':{'role':'assistant','content':'A beach'},'finish_reason':'stop'}]}"
+                            .replace('\'', '"')
+                            .getBytes(UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", isGet ? JPEG : "application/json");
+            exchange.getResponseHeaders().add("Content-Disposition", "attachment; filename*=UTF-8''K%C3%BCste.jpg");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        }
     }
 
     private static Visitor as(String role) {
@@ -158,7 +214,8 @@ final class FilesTest {
     @ValueSource(strings = {"Content-Length: 900000\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n40000\r\n"})
     void anUploadThatIsCutOffLeavesNothing(String framing) throws IOException {
         var before = stored();
-        try (var socket = new Socket("127.0.0.1", URI.create(node.url()).getPort())) {
+        try (var socket = new Socket(
+                InetAddress.getLoopbackAddress(), URI.create(node.url()).getPort())) {
             var head = "POST /files HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + KEY + "\r\n" + framing;
             socket.getOutputStream().write(head.getBytes(UTF_8));
             socket.getOutputStream().write(new byte[200_000]);
@@ -283,12 +340,51 @@ final class FilesTest {
     }
 
     @Test
-    void aMailKeepsItsAttachments() {
-        var id = root.upload("attached");
-        awaitState(send("mail", "{'id':'ada@example.com','file':'%s'}".formatted(id)), "completed");
+    void anAttachmentArrivesByteForByteUnderItsName() throws Exception {
+        var text = "one\ntwo\r\n.\rGrüezi".getBytes(UTF_8);
+        send(
+                "mail",
+                "{'id':'ada@example.com','file':'%s'}"
+                        .formatted(root.upload("../Grüße\r\n\"1\".txt", "text/plain", text)));
 
-        await(
-                () -> root.get("/db/Delivery"),
-                found -> found.at("/items/0/state/attachments/0").equals(id));
+        var sent = await(mailbox::mails, mails -> !mails.isEmpty()).getFirst().getBytes(UTF_8);
+        var parts = (Multipart)
+                new MimeMessage(Session.getInstance(new Properties()), new ByteArrayInputStream(sent)).getContent();
+        assertThat(parts.getBodyPart(0).getContent()).isEqualTo("Here it is");
+        assertThat(parts.getBodyPart(1).getFileName()).isEqualTo(".._Grüße__\"1\".txt");
+        assertThat(parts.getBodyPart(1).getInputStream()).hasBinaryContent(text);
+    }
+
+    @Test
+    void aFileIsFetchedSentOnAndShownToAModel() {
+        var photo = Studio.photo(2_000_000, 5);
+        awaitState(send("relay", "{'id':'relayed','url':'%s/photo'}".formatted(partnerUrl())), "completed");
+
+        var album = root.get("/db/Album/relayed");
+        assertThat(root.get("/files/" + album.at("/state/cover") + "/about").at("/name"))
+                .isEqualTo("Küste.jpg");
+        assertThat(POSTED.get("/photo/copy")).isEqualTo(photo);
+        assertThat(Json.parse(Objects.requireNonNull(POSTED.get("/v1/chat/completions")))
+                        .at("/messages/0/content/0/image_url/url")
+                        .asText())
+                .isEqualTo("data:image/jpeg;base64," + Base64.getEncoder().encodeToString(photo));
+        assertThat(album.at("/state/note")).isEqualTo("A beach");
+    }
+
+    @Test
+    void aBusinessKeepsItsOwnStoredFileItsNounFileAndItsFieldFiles(@TempDir Path other) {
+        var jar = Sources.of("cabinet", "Cabinet")
+                .type("cabinet.StoredFile", "public record StoredFile(String path) {}")
+                .type("cabinet.File", "@Noun public record File(String id, List<StoredFile> files) {}")
+                .type("cabinet.Cabinet", """
+                        public final class Cabinet implements Business {
+                            final Rule add = on($.File.created, file -> { db.update($.File, file.id(), $.File.files.append(new StoredFile("a"))); });
+                        }""")
+                .jar(other);
+
+        var noun = Objects.requireNonNull(
+                Businesses.load(List.of(jar)).code().model().noun("File"));
+        assertThat(noun.fields().getLast().shape().word()).isEqualTo("list of StoredFile");
+        assertThat(noun.fields()).noneMatch(FileForm::isIn);
     }
 }

@@ -1,20 +1,31 @@
 package kontor.node.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kontor.node.change.Operator.await;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import kontor.node.TestNode;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.StoredFile;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API;
+import kontor.sdk.builtin.Analytics;
 import kontor.sdk.spi.Run;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +48,15 @@ final class LargeBodiesTest {
     /** Takes files from customers, and hands them out. */
     public static final class Counter implements Business {
         record Order(StoredFile photo) {}
+
+        final Rule push = on(
+                        $.Webhook.received,
+                        hook -> send(
+                                $.Analytics.track,
+                                Analytics.Track.of("pushed", hook.id())
+                                        .with("last", String.valueOf(hook.at("/commits/59999/id")))
+                                        .with("file", hook.raw().content())))
+                .when(hook -> "main".equals(hook.at("/ref")));
 
         final Rule api = on($.API.called, call -> switch (String.valueOf(call.path())) {
             case "/describe" -> API.Response.ok(call.file().about());
@@ -100,5 +120,45 @@ final class LargeBodiesTest {
         assertThat(customer.json("POST", "/api/order", "{'photo':'file_%s'}".formatted("0".repeat(32)))
                         .refusal())
                 .isEqualTo("404 KON-1800");
+    }
+
+    @Test
+    void aSignedWebhookOfSeveralMegabytesArrivesWholeAndOnce() throws Exception {
+        var body = IntStream.range(0, 60_000)
+                .mapToObj(i -> "{\"id\":\"c%d\",\"modified\":[\"src/main/some/folder/File%1$d.java\"]}".formatted(i))
+                .collect(Collectors.joining(",", "{\"ref\":\"main\",\"commits\":[", "]}"))
+                .getBytes(UTF_8);
+        var mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(SECRET.getBytes(UTF_8), "HmacSHA256"));
+        var signature = HexFormat.of().formatHex(mac.doFinal(body));
+        Function<String, Integer> push = signed -> customer.send(
+                        "POST",
+                        "/webhooks/hub",
+                        BodyPublishers.ofByteArray(body),
+                        "X-GitHub-Delivery",
+                        "g1",
+                        "X-Hub-Signature-256",
+                        "sha256=" + signed)
+                .status();
+
+        assertThat(Stream.of("0".repeat(64), signature, signature).map(push)).containsExactly(401, 202, 200);
+
+        var seen = await(
+                () -> root.get("/db/Event"), found -> !found.at("/items/0/id").isEmpty());
+        assertThat(seen.at("/items/0/state/data/last")).isEqualTo("c59999");
+        assertThat(root.get("/files/" + seen.at("/items/0/state/data/file")).bytes())
+                .isEqualTo(body);
+    }
+
+    @Test
+    void aProviderThatChecksTheAddressIsAnswered() {
+        assertThat(customer.send("HEAD", "/webhooks/hub", BodyPublishers.noBody())
+                        .status())
+                .isEqualTo(200);
+        assertThat(customer.get("/webhooks/hub?hub.mode=subscribe&hub.challenge=42")
+                        .bytes())
+                .asString(UTF_8)
+                .isEqualTo("42");
+        assertThat(customer.get("/webhooks/other").status()).isEqualTo(404);
     }
 }

@@ -21,8 +21,9 @@ public final class Studio {
                     public record Album(String id, @Nullable StoredFile cover, @Nullable List<StoredFile> photos,
                             @Nullable List<Page> pages, @Nullable String note) {
                         public record Page(int number, StoredFile scan) {}
-                        @Verb({"print", "mail", "show", "later", "keep"}) public record Order(String id, StoredFile file) {}
-                        @Verb({"make", "develop", "fetch"}) public record Wish(String id, String text) {}
+                        @Verb({"print", "mail", "greet", "show", "later", "keep"}) public record Order(String id, StoredFile file) {}
+                        @Verb public record Relay(String id, String url) {}
+                        @Verb({"make", "develop"}) public record Wish(String id, String text) {}
                     }
                     """)
             .type("studio.Studio", """
@@ -47,6 +48,14 @@ public final class Studio {
                         });
                         final Rule mail = on($.Album.mail, order ->
                                 send($.Email.send, Mail.text(order.id(), "Your photo", "Here it is").attach(order.file())));
+                        final Rule relay = on($.Album.relay, relay -> {
+                            var file = api.fetchFile(relay.url());
+                            api.fetch(kontor.sdk.api.FetchRequest.post(relay.url() + "/copy", file));
+                            var caption = ai.with(file).generate("Describe it");
+                            db.create($.Album, new Album(relay.id(), file, null, null, caption));
+                        });
+                        final Rule greet = on($.Album.greet, order -> send($.Email.send,
+                                Mail.text("desk@example.com", "Hello", "Dear " + db.get($.Guest, order.id()).name()).attach(order.file())));
                         final Rule later = on($.Album.later, order -> send($.Album.keep, order, in(days(40))));
                     }
                     """);

@@ -273,7 +273,7 @@ class WebhooksInTest {
         assertThat(node.post("/webhooks/meter", "", empty, "X-Id: m-4").status())
                 .as("same-body = new")
                 .isEqualTo(202);
-        var tooLarge = "[" + "1,".repeat(200_000) + "1]";
+        var tooLarge = "[" + "1,".repeat(13 * 1024 * 1024) + "1]";
         assertThat(node.post("/webhooks/meter", tooLarge, "X-Signature: " + hex("", tooLarge))
                         .status())
                 .isEqualTo(413);

@@ -10,12 +10,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A mail server on the loopback address that takes every mail. */
 public final class Mailbox implements AutoCloseable {
     private final ServerSocket server;
     private final List<String> recipients = new CopyOnWriteArrayList<>();
+
+    private final List<String> mails = new CopyOnWriteArrayList<>();
 
     public Mailbox() {
         try {
@@ -26,13 +29,18 @@ public final class Mailbox implements AutoCloseable {
         Thread.startVirtualThread(this::accept);
     }
 
-    String settings() {
+    public String settings() {
         return "kontor.mail { host = \"127.0.0.1\", port = " + server.getLocalPort() + ", security = none }\n";
     }
 
     /** Returns the recipient of each mail so far. */
     public List<String> recipients() {
         return List.copyOf(recipients);
+    }
+
+    /** Returns the text of each mail so far, with its headers. */
+    public List<String> mails() {
+        return List.copyOf(mails);
     }
 
     private void accept() {
@@ -57,7 +65,9 @@ public final class Mailbox implements AutoCloseable {
                     to = line.substring(line.indexOf('<') + 1, line.indexOf('>'));
                 } else if (line.equals("DATA")) {
                     out.write("354 go on\r\n".getBytes(US_ASCII));
-                    if (in.lines().anyMatch("."::equals)) {
+                    var mail = new StringJoiner("\r\n");
+                    if (in.lines().peek(mail::add).anyMatch("."::equals)) {
+                        mails.add(mail.toString());
                         recipients.add(to);
                     }
                 }

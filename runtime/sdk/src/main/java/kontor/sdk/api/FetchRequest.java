@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param method the HTTP method
  * @param headers the request headers. Requests are recorded, so credentials belong in the node's configuration, not
  *     here
- * @param body the body: a string is sent as it is, anything else as JSON
+ * @param body the body: a string or the content of a {@link kontor.sdk.StoredFile} is sent as it is, anything else as JSON
  * @param timeout the time limit for the whole exchange, at most 10 minutes; null for the node's setting, by default 30
  *     seconds
  */

@@ -20,7 +20,7 @@ public interface Webhook {
      * @param type the provider's name of the event, such as {@code invoice.paid}; null if it sends none
      * @param headers the request headers, with lower-case names and without credentials
      * @param body the parsed JSON or the fields of a form; null for any other body
-     * @param raw the exact bytes of the body
+     * @param raw the exact bytes of the body, which are a file if they exceed a message. Then only a rule's body gets all of {@code body}
      */
     @Verb("received")
     record Received(

@@ -20,6 +20,7 @@ import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Lambdas.Test;
 import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Unless;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
@@ -179,6 +180,12 @@ public interface Run {
 
     /** Asks a model for a value of the type: a record, or {@code String} for plain text. */
     <T> T generate(String prompt, Class<T> type, @Nullable String model, int maxTokens);
+
+    /** Asks a model that sees files with the prompt. */
+    default <T> T generate(
+            String prompt, List<StoredFile> files, Class<T> type, @Nullable String model, int maxTokens) {
+        throw new UnsupportedOperationException(getClass().getName() + " gives no files to a model");
+    }
 
     /** Returns the embedding of a text. */
     Embedding embed(String text);

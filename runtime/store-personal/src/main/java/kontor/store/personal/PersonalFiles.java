@@ -36,7 +36,7 @@ final class PersonalFiles implements FileKeys {
         }
     }
 
-    private static String keyOf(String id) {
+    static String keyOf(String id) {
         return id.substring(FileForm.PREFIX.length());
     }
 

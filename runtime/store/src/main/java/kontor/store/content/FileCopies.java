@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -33,35 +32,35 @@ public final class FileCopies {
         return new FileEntries(store.plain()).areUsed();
     }
 
-    /**
-     * The outcome of copying a store's files.
-     *
-     * @param files the number of files that the target has
-     * @param missing the files that neither place has
-     */
-    public record Result(int files, List<String> missing) {}
-
-    /** Copies the files of a store that the target lacks. The predicate tells whether a file is forgotten. */
-    public Result copyAll(JournalStore store, Predicate<String> isForgotten) {
-        var entries = new FileEntries(store.plain());
+    /** Copies the files of a store that the target lacks, and returns the ids of those that neither place has. */
+    public List<String> copyAll(JournalStore store, Predicate<String> isForgotten) {
         var present = new Listing(to);
-        var files = new AtomicInteger();
+        return lacking(store, content -> present.has(content) || copy(content), isForgotten);
+    }
+
+    /** Returns the ids of a store's files that a place lacks. */
+    public static List<String> lacking(JournalStore store, Place place, Predicate<String> isForgotten) {
+        return lacking(store, new Listing(place)::has, isForgotten);
+    }
+
+    private static List<String> lacking(JournalStore store, Predicate<String> isThere, Predicate<String> isForgotten) {
+        var entries = new FileEntries(store.plain());
         var missing = new ArrayList<String>();
         entries.forEach(id -> {
             var content = entries.read(id).entry().content();
-            if (content != null && (present.has(content) || copy(content))) {
-                files.incrementAndGet();
-            } else if (content != null
+            // A running node may have deleted the file meanwhile.
+            if (content != null
                     && !isForgotten.test(id)
+                    && !isThere.test(content)
                     && entries.read(id).entry().exists()) {
                 missing.add(id);
             }
         });
-        return new Result(files.get(), missing);
+        return missing;
     }
 
     /** Copies all content that the target lacks, whichever store it belongs to. */
-    void copyMissing() {
+    public void copyMissing() {
         Contents.slices().forEach(slice -> {
             var here = Contents.list(from, slice);
             var there = here.isEmpty() ? here : Contents.list(to, slice);

@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileEntries {
     private static final String FORMAT = "1";
-    private static final String SECRET = "files";
-    private static final String PREFIX = "files|";
+    private static final String SECRET = "kontor|files";
+
+    /** Not under {@code kontor|}: a cluster's backup reads each of those names while it holds the writes. */
+    private static final String PREFIX = "kontor-file|";
+
     private static final int PAGE = 500;
 
     private final PlainJournal journal;

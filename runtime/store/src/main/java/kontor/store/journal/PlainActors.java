@@ -9,7 +9,10 @@ final class PlainActors {
 
     /** Whether a name is free for an actor. */
     static boolean isFree(String name) {
-        return !name.startsWith("kontor|") && !name.startsWith("vector|") && !name.equals("personal");
+        return !name.startsWith("kontor|")
+                && !name.startsWith("kontor-file|")
+                && !name.startsWith("vector|")
+                && !name.equals("personal");
     }
 
     /** Returns an actor's name in the journal, which is its persistence id. */

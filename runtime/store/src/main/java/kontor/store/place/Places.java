@@ -4,6 +4,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -27,30 +28,30 @@ public final class Places {
 
     /** Returns the place at an address. */
     public static Place open(String address, StoreOptions source) {
-        return open(address, source, "backup");
+        return open(address, "the place of a backup", () -> S3Settings.ofBackup(source));
     }
 
     /** Returns the place of the files at an address, with the keys of {@code files.s3}. */
     public static Place ofFiles(String address, StoreOptions source) {
-        return open(address, source, "files");
+        return open(address, "kontor.files.place", () -> S3Settings.ofFiles(source));
     }
 
-    private static Place open(String address, StoreOptions source, String section) {
+    private static Place open(String address, String title, Supplier<S3Settings> settings) {
         var text = address.strip();
         var s3 = S3.matcher(text);
         if (s3.matches()) {
             var path = Objects.requireNonNullElse(s3.group(2), "");
             if (path.isEmpty() || Names.isValid(path)) {
-                return S3Place.of(s3.group(1), path, S3Settings.read(source, section));
+                return S3Place.of(s3.group(1), path, settings.get());
             }
         }
         if (text.isEmpty() || NO_FOLDER.matcher(text).lookingAt()) {
-            throw invalid(text, section);
+            throw invalid(text, title);
         }
         try {
             return folder(Path.of(text));
         } catch (InvalidPathException e) {
-            throw invalid(text, section);
+            throw invalid(text, title);
         }
     }
 
@@ -59,10 +60,10 @@ public final class Places {
         return new FolderPlace(folder);
     }
 
-    private static KontorException invalid(String address, String section) {
+    private static KontorException invalid(String address, String title) {
         return new KontorException(
                 Code.INVALID_CONFIGURATION,
-                (section.equals("backup") ? "the place of a backup" : "kontor." + section + ".place") + " is '"
+                title + " is '"
                         + withoutSecrets(address)
                         + "'; expected the path of a folder, such as /backups/kontor, or s3://BUCKET/PATH with letters, digits, - and _");
     }

@@ -39,13 +39,55 @@ record S3Settings(
         }
     }
 
-    static S3Settings read(StoreOptions source, String section) {
-        var keys = section + ".s3.";
-        var endpoint = endpoint(
-                keys, first(source, source.text(keys + "endpoint"), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
-        var region = first(source, source.text(keys + "region"), "AWS_REGION", "AWS_DEFAULT_REGION");
-        var addressing = source.choice(keys + "addressing", Addressing.class);
-        var timeout = source.duration(keys + "timeout");
+    /**
+     * The values of one section.
+     *
+     * @param keys the beginning of its keys, for messages
+     */
+    private record Given(
+            String keys,
+            String endpoint,
+            String region,
+            Addressing addressing,
+            Duration timeout,
+            String accessKey,
+            @Nullable String secret,
+            boolean machineRole) {}
+
+    static S3Settings ofBackup(StoreOptions source) {
+        return read(
+                source,
+                new Given(
+                        "backup.s3.",
+                        source.text("backup.s3.endpoint"),
+                        source.text("backup.s3.region"),
+                        source.choice("backup.s3.addressing", Addressing.class),
+                        source.duration("backup.s3.timeout"),
+                        source.text("backup.s3.access-key"),
+                        source.secret("backup.s3.secret-key-file"),
+                        source.flag("backup.s3.machine-role")));
+    }
+
+    static S3Settings ofFiles(StoreOptions source) {
+        return read(
+                source,
+                new Given(
+                        "files.s3.",
+                        source.text("files.s3.endpoint"),
+                        source.text("files.s3.region"),
+                        source.choice("files.s3.addressing", Addressing.class),
+                        source.duration("files.s3.timeout"),
+                        source.text("files.s3.access-key"),
+                        source.secret("files.s3.secret-key-file"),
+                        source.flag("files.s3.machine-role")));
+    }
+
+    private static S3Settings read(StoreOptions source, Given given) {
+        var keys = given.keys;
+        var endpoint = endpoint(keys, first(source, given.endpoint, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
+        var region = first(source, given.region, "AWS_REGION", "AWS_DEFAULT_REGION");
+        var addressing = given.addressing;
+        var timeout = given.timeout;
         if (timeout.toMillis() < 1 || timeout.toHours() > 0) {
             throw invalid(
                     keys + "timeout is " + timeout.toMillis() + " ms; expected more than 0 and less than an hour");
@@ -57,7 +99,7 @@ record S3Settings(
                 endpoint,
                 Objects.requireNonNullElse(region, USUAL_REGION),
                 addressing == Addressing.AUTO ? endpoint != null : addressing == Addressing.PATH,
-                accessKey(source, keys),
+                accessKey(source, given),
                 timeout);
     }
 
@@ -87,9 +129,10 @@ record S3Settings(
                 + "'; expected a URL without credentials, such as https://s3.example.com");
     }
 
-    private static @Nullable AccessKey accessKey(StoreOptions source, String keys) {
-        var id = source.text(keys + "access-key").strip();
-        var secret = source.secret(keys + "secret-key-file");
+    private static @Nullable AccessKey accessKey(StoreOptions source, Given given) {
+        var keys = given.keys;
+        var id = given.accessKey.strip();
+        var secret = given.secret;
         if (!id.isEmpty() || secret != null) {
             if (id.isEmpty() || secret == null) {
                 throw invalid(
@@ -97,7 +140,7 @@ record S3Settings(
             }
             return new AccessKey(id, secret, null);
         }
-        return source.flag(keys + "machine-role") ? null : accessKeyOfAws(source, keys);
+        return given.machineRole ? null : accessKeyOfAws(source, keys);
     }
 
     private static AccessKey accessKeyOfAws(StoreOptions source, String keys) {

@@ -1,6 +1,7 @@
 package kontor.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import kontor.kernel.model.Json;
@@ -62,6 +64,16 @@ public final class NodeClient implements AutoCloseable {
                 .timeout(timeout.plus(wait));
         headers.forEach(request::header);
         return answer(request.build());
+    }
+
+    /** Posts the bytes of a file, for as long as that takes. */
+    public JsonNode upload(ApiPath address, Path file, String type) throws FileNotFoundException {
+        return answer(request(address)
+                        .POST(BodyPublishers.ofFile(file))
+                        .header("Content-Type", type)
+                        .expectContinue(true)
+                        .build())
+                .body();
     }
 
     /** Returns the response body as a stream, which the caller must close. */

@@ -30,6 +30,10 @@ public final class FileRoutes {
                     ? null
                     : "write, on any noun or verb";
 
+    /** Each route then checks the file itself. */
+    private static final RequiredAccess USE_SOMETHING = (rights, noun) ->
+            WRITE_SOMETHING.isMetBy(rights, noun) ? null : RequiredAccess.READ_SOME_MESSAGE.missing(rights, noun);
+
     private final ApiContext context;
 
     public FileRoutes(ApiContext context) {
@@ -43,10 +47,10 @@ public final class FileRoutes {
         return List.of(
                 Route.of("POST", "/files", upload, this::upload).needs(WRITE_SOMETHING),
                 Route.get("/files/{id}", "The bytes of a file", Bytes.class, this::download)
-                        .needs(RequiredAccess.ANY_CALLER),
+                        .needs(USE_SOMETHING),
                 Route.get("/files/{id}/about", "The name, type and size of a file", FileView.class, this::about)
-                        .needs(RequiredAccess.ANY_CALLER),
-                Route.of("POST", "/files/{id}/links", link, this::link).needs(RequiredAccess.ANY_CALLER),
+                        .needs(USE_SOMETHING),
+                Route.of("POST", "/files/{id}/links", link, this::link).needs(USE_SOMETHING),
                 Route.get("/files/{id}/signed/{token}", "The bytes of a file, by a link", Bytes.class, this::signed)
                         .needs(RequiredAccess.NO_CREDENTIAL));
     }

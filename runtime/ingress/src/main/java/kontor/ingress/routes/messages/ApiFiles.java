@@ -30,15 +30,6 @@ final class ApiFiles {
 
     private ApiFiles() {}
 
-    /** Reads a binary body up to one byte more than a message may hold. */
-    static byte[] head(Call call, int maxBytes) {
-        try {
-            return call.stream().readNBytes(maxBytes + 1);
-        } catch (IOException e) {
-            throw new KontorException(Code.MALFORMED_REQUEST, String.valueOf(e.getMessage()), e);
-        }
-    }
-
     /** Stores the body that begins with {@code head}, and returns the reference to it. */
     static RawBody stored(ServedFiles files, Call call, ApiCallers.Caller caller, byte[] head) {
         long max = caller.account() == null ? Math.min(MAX_ANONYMOUS_BYTES, files.maxBytes()) : files.maxBytes();

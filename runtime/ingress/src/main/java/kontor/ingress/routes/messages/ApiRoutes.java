@@ -22,6 +22,7 @@ import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.FileForm;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.KontorException;
@@ -52,9 +53,14 @@ public final class ApiRoutes {
     private final ApiCallers callers;
     private final HeaderFilter headerFilter;
 
+    /** Whether a noun has files. Then a small photo is one too: inside its message, forgetting would not reach it. */
+    private final boolean keepsFiles;
+
     public ApiRoutes(ApiContext context, ApiCallers callers) {
         this.context = context;
         this.callers = callers;
+        this.keepsFiles = context.model().nouns().stream()
+                .anyMatch(noun -> !noun.shape().isBuiltIn() && FileForm.isWithin(noun.shape()));
         this.headerFilter = new HeaderFilter(context.settings().limits().apiHeaders());
     }
 
@@ -115,9 +121,11 @@ public final class ApiRoutes {
     private void addBody(Call call, ApiCallers.Caller caller, ObjectNode data) {
         int max = context.maxBodyBytes();
         var isText = MediaType.of(call).isText();
-        var bytes = isText ? call.body(max) : ApiFiles.head(call, max);
+        var bytes = isText ? call.body(max) : call.nextBytes(max + 1);
         data.set("body", bytes.length > max ? Json.of(null) : body(call, bytes));
-        var isInside = bytes.length == 0 || (bytes.length <= max && RawBodies.add(data, bytes));
+        var mayBeInside =
+                bytes.length <= max && !(keepsFiles && MediaType.of(call).isBinary(bytes));
+        var isInside = bytes.length == 0 || (mayBeInside && RawBodies.add(data, bytes));
         if (!isInside && !isText) {
             data.set(RawBodies.RAW, Json.of(ApiFiles.stored(context.files(), call, caller, bytes)));
             if (Json.bytes(data).length > Admission.MAX_DATA) {

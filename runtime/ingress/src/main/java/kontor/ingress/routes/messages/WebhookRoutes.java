@@ -1,6 +1,7 @@
 package kontor.ingress.routes.messages;
 
 import io.helidon.http.HeaderNames;
+import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,6 +14,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.kernel.Limits;
+import kontor.kernel.file.NewFile;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Ids;
@@ -23,18 +25,25 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.webhook.IncomingWebhook;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
+import kontor.sdk.RawBody;
 import kontor.sdk.spi.Code;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code POST /webhooks/{name}}: incoming webhooks, authenticated by the provider's signature instead of a key. */
 public final class WebhookRoutes {
     /** A body may be larger than its message: it may be indented, and is stored compressed. */
-    private static final int MAX_BODY_BYTES = 4 * Limits.MESSAGE;
+    private static final int MAX_INLINE_BYTES = 4 * Limits.MESSAGE;
+
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookRoutes.class);
 
     private final ApiContext context;
     private final Map<String, IncomingWebhook> webhooks;
+    private final LargeWebhooks large;
     private final HeaderFilter headerFilter = new HeaderFilter(List.of(HeaderFilter.ANY));
 
-    public WebhookRoutes(ApiContext context, Map<String, IncomingWebhook> webhooks) {
+    public WebhookRoutes(ApiContext context, Map<String, IncomingWebhook> webhooks, LargeWebhooks large) {
+        this.large = large;
         this.context = context;
         this.webhooks = WebhookWords.receives(context.model()) ? webhooks : Map.of();
     }
@@ -46,10 +55,13 @@ public final class WebhookRoutes {
                 AnyObject.class,
                 202,
                 Accepted.class);
-        return List.of(Route.of("POST", "/webhooks/{name}", doc, this::receive).needs(RequiredAccess.NO_CREDENTIAL));
+        var check = new Route.Doc("Answers a provider that checks the address", List.of(), null, 200, null);
+        return List.of(
+                Route.of("POST", "/webhooks/{name}", doc, this::receive).needs(RequiredAccess.NO_CREDENTIAL),
+                Route.of("GET", "/webhooks/{name}", check, this::check).needs(RequiredAccess.NO_CREDENTIAL));
     }
 
-    private Reply receive(Call call) {
+    private IncomingWebhook webhook(Call call) {
         var name = call.variable("name");
         var webhook = webhooks.get(name);
         if (webhook == null) {
@@ -57,7 +69,37 @@ public final class WebhookRoutes {
             throw new KontorException(
                     Code.NOT_FOUND, "there is no webhook '" + name + "'; configure it under kontor.webhooks");
         }
-        var bytes = call.body(MAX_BODY_BYTES);
+        return webhook;
+    }
+
+    // Meta, WebSub and Dropbox want their challenge back. It proves only that this address takes webhooks, and lets no
+    // event in.
+    private Reply check(Call call) {
+        webhook(call);
+        var query = call.query().joined();
+        return Reply.text(
+                        200,
+                        "text/plain; charset=utf-8",
+                        query.getOrDefault("hub.challenge", query.getOrDefault("challenge", "")))
+                .with(HeaderNames.create("X-Content-Type-Options"), "nosniff");
+    }
+
+    private Reply receive(Call call) {
+        var name = call.variable("name");
+        var webhook = webhook(call);
+        try {
+            return large.receive(call, bytes -> receive(call, name, webhook, bytes));
+        } catch (KontorException refusal) {
+            // Some providers never send an event again, and nobody else sees the answer.
+            if (Code.statusOf(refusal.code()) == Code.BODY_TOO_LARGE.status()
+                    || Code.NO_PLACE_FOR_FILES.is(refusal.code())) {
+                LOG.warn("a request to the webhook '{}' was refused: {}", name, refusal.toString());
+            }
+            throw refusal;
+        }
+    }
+
+    private Reply receive(Call call, String name, IncomingWebhook webhook, byte[] bytes) {
         if (webhook.isProbe(bytes)) {
             return Reply.empty(200);
         }
@@ -69,11 +111,9 @@ public final class WebhookRoutes {
         var data = Json.object().put("name", name).put("id", verified.id()).put("type", verified.type());
         data.set("headers", headerFilter.apply(call.headers()).without(webhook.secretHeaders()));
         data.set("body", verified.body());
-        if (!RawBodies.add(data, bytes)) {
-            throw new KontorException(
-                    Code.BODY_TOO_LARGE,
-                    "the webhook has " + bytes.length + " bytes; its parsed body and its compressed bytes together"
-                            + " may have " + Limits.MESSAGE + ". Have the provider send fewer fields");
+        if (bytes.length > MAX_INLINE_BYTES || !RawBodies.add(data, bytes)) {
+            data.set("body", LargeWebhooks.part(verified.body()));
+            data.set(RawBodies.RAW, Json.of(stored(name, verified, bytes)));
         }
         var id = firstId(name, verified, now);
         var inbound = new Inbound(
@@ -91,6 +131,14 @@ public final class WebhookRoutes {
         return webhook.emptyAnswer()
                 ? Reply.empty(200)
                 : Reply.json(admitted.duplicate() ? 200 : 202, Accepted.of(admitted));
+    }
+
+    // Without the declared type: a signed body is never refused for that.
+    private RawBody stored(String name, Verified verified, byte[] bytes) {
+        var file = new NewFile(name, "", Ids.hash(IncomingWebhook.SOURCE + name, verified.id()), null);
+        return new RawBody(
+                RawBody.Encoding.FILE,
+                context.files().put(file, new ByteArrayInputStream(bytes)).id());
     }
 
     /**

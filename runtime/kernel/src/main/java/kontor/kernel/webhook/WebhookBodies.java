@@ -1,4 +1,4 @@
-package kontor.connectors.webhook;
+package kontor.kernel.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -13,15 +13,15 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the body of a webhook. A body that cannot be parsed is never refused: it is signed, and its rule has the bytes. */
-final class WebhookBodies {
+/** Parses the body of a webhook. A body that cannot be parsed is never refused: it is signed, and its rule has the bytes. Internal. */
+public final class WebhookBodies {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final Pattern CHARSET = Pattern.compile("charset=\"?([\\w.:-]+)");
 
     private WebhookBodies() {}
 
     /** JSON, or the fields of a form; JSON's null for any other body. */
-    static JsonNode parse(@Nullable String contentType, byte[] bytes) {
+    public static JsonNode parse(@Nullable String contentType, byte[] bytes) {
         var type = contentType == null ? "" : contentType.strip().toLowerCase(Locale.ROOT);
         try {
             var named = CHARSET.matcher(type);

@@ -1,0 +1,249 @@
+package kontor.node.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static kontor.node.change.Operator.await;
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Meters;
+import kontor.node.Businesses;
+import kontor.node.OpenStore;
+import kontor.node.change.Stage;
+import kontor.node.cli.CommandLines.Printed;
+import kontor.node.config.FilesSection;
+import kontor.node.config.NodeConfig;
+import kontor.node.personal.Practice;
+import kontor.store.content.FileSweep;
+import kontor.store.personal.PersonalStore;
+import kontor.testkit.FreePorts;
+import kontor.testkit.s3.S3Server;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files through the command line, sweeps, backups, restores and moves. */
+@Tag("slow")
+final class FileLifeTest {
+    private static Path jar;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void compile(@TempDir Path shared) {
+        jar = Studio.SOURCES.jar(shared);
+    }
+
+    /** A node's folder and settings. */
+    private record Site(Path home, String settings) {
+        Stage start() throws IOException, InterruptedException {
+            return new Stage(home, jar, settings);
+        }
+
+        Path conf() {
+            return home.resolve("kontor.conf");
+        }
+
+        NodeConfig config() {
+            return NodeConfig.load(conf(), Map.of());
+        }
+
+        Printed attempt(Object... command) {
+            return kontor(Stream.concat(Stream.of(command), Stream.of("--conf", conf()))
+                    .map(Object::toString)
+                    .toArray(String[]::new));
+        }
+
+        String run(Object... command) {
+            var printed = attempt(command);
+            assertThat(printed.exit()).as(printed.err() + printed.out()).isZero();
+            return printed.out() + printed.err();
+        }
+    }
+
+    private Site site(String name, String more) throws IOException {
+        var home = Files.createDirectories(folder.resolve(name));
+        var settings = "kontor { shards = 4, data = \"%s\", cluster.port = %d\n%s }"
+                .formatted(home.resolve("data"), FreePorts.one(), more);
+        Files.writeString(home.resolve("kontor.conf"), settings);
+        return new Site(home, settings);
+    }
+
+    private static Visitor visitor(Stage stage) {
+        return new Visitor(stage.node().url(), "");
+    }
+
+    private static String portrait(Stage stage, String guest) {
+        var id = visitor(stage).upload("the face of " + guest);
+        stage.operator().write("POST", "/db/Guest/" + guest, "{'name':'n','portrait':'%s'}".formatted(id));
+        return id;
+    }
+
+    private static String names(Path place) {
+        return Studio.filesIn(place).toString();
+    }
+
+    /** Deletes the messages that have ended, and sweeps as a node would in three days. */
+    private static void sweep(Site site, boolean prunes) {
+        var config = site.config();
+        var later = Instant.now().plus(Duration.ofDays(3));
+        try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
+            store.adopt(Businesses.load(List.of(jar)).code().model());
+            Futures.await(store.prune(prunes ? later : Instant.EPOCH));
+            new FileSweep(FilesSection.read(config, () -> "").orElseThrow(), store, store.fileKeys(), _ -> {})
+                    .deleteUnused(later);
+        }
+    }
+
+    @Test
+    void onlyFilesThatNothingNeedsAreSwept() throws Exception {
+        var site = site("node", "");
+        var ids = new TreeMap<String, String>();
+        String sleeper;
+        try (var stage = site.start()) {
+            var desk = stage.operator();
+            Stream.of("unused", "replaced", "sleeping", "delayed", "shown", "linked", "mailed", "erased")
+                    .forEach(use -> ids.put(use, visitor(stage).upload(use)));
+            desk.write("POST", "/db/Album/a", "{'cover':'%s'}".formatted(ids.get("replaced")));
+            desk.write("PATCH", "/db/Album/a", "{'cover':null}");
+            desk.write("POST", "/files/" + ids.get("linked") + "/links?seconds=900000", "");
+            desk.send("Album.show", "{'id':'s','file':'%s'}".formatted(ids.get("shown")));
+            desk.awaitState(
+                    desk.send("Album.later", "{'id':'l','file':'%s'}".formatted(ids.get("delayed"))), "completed");
+            for (var guest : List.of("mailed", "erased")) {
+                desk.write("POST", "/db/Guest/" + guest, "{'name':'%s Miller'}".formatted(guest));
+                desk.send("Album.greet", "{'id':'%s','file':'%s'}".formatted(guest, ids.get(guest)));
+            }
+            await(() -> desk.count("Delivery", "{}"), count -> count == 2);
+            desk.write("POST", "/db/Guest/erased/forget", "");
+            sleeper = desk.send("Album.print", "{'id':'p','file':'%s'}".formatted(ids.get("sleeping")));
+            desk.awaitState(sleeper, "sleeping");
+        }
+        Supplier<Stream<String>> left = () -> ids.keySet().stream()
+                .filter(use -> names(site.home.resolve("data/files")).contains(ids.get(use)));
+
+        sweep(site, false);
+        assertThat(left.get())
+                .containsExactly("delayed", "erased", "linked", "mailed", "replaced", "shown", "sleeping");
+        sweep(site, true);
+        assertThat(left.get()).containsExactly("delayed", "linked", "mailed", "replaced", "sleeping");
+
+        try (var stage = site.start()) {
+            stage.operator().finish(sleeper);
+            assertThat(visitor(stage).get("/db/Album/p").at("/state/note")).isEqualTo("note.txt: sleeping");
+            assertThat(visitor(stage).get("/files/" + ids.get("shown")).refusal())
+                    .isEqualTo("404 KON-1800");
+        }
+    }
+
+    @Test
+    void theContinuousBackupHasTheFilesButNoForgottenOne() throws Exception {
+        var backup = folder.resolve("backup");
+        var source = site("source", "backup.to = \"" + backup + "\"");
+        String ada;
+        String bob;
+        Instant beforeForgetting;
+        try (var stage = source.start()) {
+            ada = portrait(stage, "ada");
+            bob = portrait(stage, "bob");
+            beforeForgetting = Instant.now();
+            await(() -> names(backup), names -> names.contains(ada) && names.contains(bob));
+            assertThat(Practice.filesWith(folder, List.of("the face of"))).isEmpty();
+            assertThat(source.run("backup", folder.resolve("copy.db"))).contains("copy.db.files");
+            assertThat(names(folder.resolve("copy.db.files"))).contains(ada, bob);
+
+            visitor(stage).json("POST", "/db/Guest/ada/forget", "");
+            await(() -> names(backup) + names(source.home), names -> !names.contains(ada));
+        }
+
+        var target = site("target", "");
+        assertThat(target.run("restore", "--from", backup, "--at", beforeForgetting))
+                .doesNotContain("KON-1812");
+        try (var stage = target.start()) {
+            assertThat(visitor(stage).get("/files/" + ada).refusal()).isEqualTo("410 KON-1801");
+            assertCommandsCarryBytes(stage, bob, "the face of bob");
+        }
+        Files.delete(Studio.filesIn(backup.resolve("files")).getFirst());
+        assertThat(source.attempt("backup", "--verify").out()).contains("KON-1812", bob);
+    }
+
+    private void assertCommandsCarryBytes(Stage stage, String id, String content) {
+        var saved = folder.resolve("saved.txt").toString();
+        assertThat(kontor("download", id, saved, "--url", stage.node().url()).exit())
+                .isZero();
+        assertThat(kontor("download", id, saved, "--url", stage.node().url()).err())
+                .contains("exists");
+        var again = visitor(stage)
+                .get("/files/"
+                        + kontor("upload", saved, "--url", stage.node().url())
+                                .out()
+                                .strip());
+        assertThat(again.header("Content-Type") + " " + new String(again.bytes(), UTF_8))
+                .isEqualTo("text/plain " + content);
+    }
+
+    @Test
+    void filesMoveToAClusterWithS3AndComeBackFromItsBackup() throws Exception {
+        var source = site("source", "");
+        String id;
+        try (var stage = source.start()) {
+            id = portrait(stage, "ada");
+        }
+        var shared = "store.kind = third, personal.keys = \"" + folder.resolve("keys") + "\"\n";
+        assertThat(source.attempt("move", "--to", site("cluster", shared).conf())
+                        .err())
+                .contains("KON-1805", "files.place");
+
+        var s3 = S3Server.shared();
+        var bucket = s3.newBucket();
+        var cluster = site(
+                "cluster",
+                shared
+                        + "files { place = \"s3://%s/f\", s3 { endpoint = \"%s\", access-key = %s, secret-key-file = \"%s\" } }"
+                                .formatted(
+                                        bucket,
+                                        s3.endpoint(),
+                                        S3Server.ACCESS_KEY,
+                                        Files.writeString(folder.resolve("secret"), s3.secret())));
+        source.run("move", "--to", cluster.conf());
+        String later;
+        try (var stage = cluster.start()) {
+            assertThat(visitor(stage).get("/files/" + id).bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("the face of ada");
+            later = portrait(stage, "bob");
+            cluster.run("backup", folder.resolve("archives"));
+            visitor(stage).json("POST", "/db/Guest/ada/forget", "");
+            await(() -> names(s3.files(bucket)), names -> names.contains(later) && !names.contains(id));
+        }
+        cluster.run("backup", folder.resolve("archives"));
+
+        var restored = site("restored", "");
+        restored.run("restore", "--from", folder.resolve("archives"));
+        assertThat(names(folder.resolve("archives"))).contains(later).doesNotContain(id);
+        assertThat(names(restored.home.resolve("data/files"))).contains(later);
+    }
+
+    @Test
+    void aClusterWithoutAPlaceStartsAndSaysWhatToSet() throws Exception {
+        try (var stage = site("cluster", "store.kind = third, personal.keys = \"" + folder.resolve("keys") + "\"")
+                .start()) {
+            var refused = visitor(stage).post("/files", "text/plain", new byte[1]);
+
+            assertThat(refused.refusal()).isEqualTo("501 KON-1805");
+            assertThat(refused.at("/detail")).contains("KONTOR_FILES_PLACE");
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package kontor.store.personal;
+
+import java.util.function.Predicate;
+import kontor.store.journal.JournalStore;
+
+/** Tells a command whether a file of a store is forgotten. Internal. */
+public final class ForgottenFiles implements Predicate<String>, AutoCloseable {
+    private final KeyCache keys;
+
+    public ForgottenFiles(JournalStore store, PersonalSettings settings) {
+        this.keys = new KeyCache(settings, store.plain(), false, false, null);
+    }
+
+    @Override
+    public boolean test(String id) {
+        return keys.registry().folder() != null && keys.isForgotten(PersonalFiles.keyOf(id));
+    }
+
+    @Override
+    public void close() {
+        keys.close();
+    }
+}
