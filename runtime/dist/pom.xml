@@ -172,6 +172,12 @@
           <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- For WorkshopKillNineIT. -->
+        <dependency>
+          <groupId>com.icegreen</groupId>
+          <artifactId>greenmail</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- For TracesIT. -->
         <dependency>
           <groupId>io.opentelemetry.proto</groupId>

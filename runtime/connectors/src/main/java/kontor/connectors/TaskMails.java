@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the mails of tasks. Their links are stored unsigned, and are signed as the mail is handed to the server:
- * otherwise whoever may read deliveries or runs could decide every task. Internal.
+ * otherwise every role that reads deliveries or runs could decide every task. Internal.
  */
 public final class TaskMails {
     /** The template with which a business replaces the built-in text. */

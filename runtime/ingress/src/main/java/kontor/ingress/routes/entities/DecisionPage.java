@@ -44,8 +44,7 @@ final class DecisionPage {
 
     private DecisionPage() {}
 
-    /** Returns the answers that a person may choose. */
-    static List<String> choices(Task task) {
+    private static List<String> choices(Task task) {
         return task.outcomes() == null
                 ? List.of()
                 : task.outcomes().stream()

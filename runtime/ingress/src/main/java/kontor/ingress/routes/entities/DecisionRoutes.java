@@ -92,14 +92,10 @@ public final class DecisionRoutes {
 
     private Reply decide(Call call, Task task) {
         var form = form(call);
-        var outcome = DecisionPage.choices(task).stream()
-                .filter(form.getOrDefault("outcome", "")::equals)
-                .findFirst()
-                .orElse(
-                        task.outcomes() == null
-                                ? form.getOrDefault("outcome", "").strip()
-                                : "");
-        if (outcome.isEmpty() || outcome.equals(Task.EXPIRED)) {
+        var outcome = form.getOrDefault("outcome", "");
+        var allowed =
+                task.outcomes() == null ? !outcome.isBlank() : task.outcomes().contains(outcome);
+        if (!allowed || outcome.equals(Task.EXPIRED)) {
             return DecisionPage.question(422, task, "Please choose an answer.");
         }
         var reason = form.getOrDefault("reason", "").strip().replace("\r\n", "\n");
