@@ -54,8 +54,8 @@ public final class ServerSettings {
     }
 
     /**
-     * Returns how many partitions should share a request. A coordinator writes them one after the other, and with
-     * {@code commitlog_sync: group} each waits for a window of its own. Blocks.
+     * Returns how many partitions should share a request. With {@code commitlog_sync: group}, a batch of many waits
+     * for several windows. Blocks.
      */
     static int partitionsPerRequest(CqlSession session) {
         try {
@@ -105,7 +105,7 @@ public final class ServerSettings {
         if ("group".equals(values.get("commitlog_sync")) && writers < ADVISED_WRITERS) {
             warnings.add(new Warning(
                     node + " has commitlog_sync group and concurrent_writes " + writers + ": each mutation holds a"
-                            + " thread for the window, so 10 ms allow about " + EVENTS_PER_WRITER * writers
+                            + " thread for the window, so 10 ms allow at most " + EVENTS_PER_WRITER * writers
                             + " events a second, on any hardware",
                     "in cassandra.yaml set concurrent_writes: " + ADVISED_WRITERS));
         }

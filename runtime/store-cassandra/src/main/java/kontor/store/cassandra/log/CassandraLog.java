@@ -38,7 +38,7 @@ public final class CassandraLog implements LogStorage {
     static final int MAX_BYTES = 6 * 1024 * 1024;
     // Entries may be a megabyte each.
     private static final int PAGE = 8;
-    // More rarely fit, and Cassandra would write them one after the other.
+    // More are rarely small enough to share a request.
     private static final int ENTRIES_PER_REQUEST = 3;
     private static final Logger LOG = LoggerFactory.getLogger(CassandraLog.class);
     private static final SecureRandom IDS = new SecureRandom();
