@@ -75,7 +75,9 @@ final class RestoreCommand extends BaseCommand {
         var data = config.data().toAbsolutePath().normalize();
         try (var target = new RestoreFolder(data)) {
             var restoration = new Restoration(config, place, target.work(), err());
-            var result = archived ? new ArchiveRestoration(config, place, target.work(), err()).restore(at) : restoration.restore(at);
+            var result = archived
+                    ? new ArchiveRestoration(config, place, target.work(), err()).restore(at)
+                    : restoration.restore(at);
             if (!result.problems().isEmpty()) {
                 result.problems().forEach(problem -> err().println(Text.plain(problem)));
                 throw new KontorException(
@@ -111,8 +113,9 @@ final class RestoreCommand extends BaseCommand {
                                         .put("moment", restored.moment().toString())
                                         .put("timeline", restored.timeline())
                                         .put("entities", result.entities()))
-                                : Text.plain(data) + " is restored to " + restored.moment() + " (" + (restored.timeline() == 0 ? "an archive" : "timeline " + restored.timeline()) + (restored.isNewest() ? ", the newest state" : "")
-                                        + "); " + result.verdict());
+                                : Text.plain(data) + " is restored to " + restored.moment() + " ("
+                                        + (restored.timeline() == 0 ? "an archive" : "timeline " + restored.timeline())
+                                        + (restored.isNewest() ? ", the newest state" : "") + "); " + result.verdict());
         result.remarks().forEach(remark -> (json ? err() : out()).println(Text.plain(remark)));
     }
 }

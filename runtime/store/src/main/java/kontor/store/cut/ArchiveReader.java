@@ -91,7 +91,9 @@ public final class ArchiveReader {
     }
 
     private List<Piece> pieces(boolean again) {
-        return manifest.pieces().stream().filter(piece -> piece.again() == again).toList();
+        return manifest.pieces().stream()
+                .filter(piece -> piece.again() == again)
+                .toList();
     }
 
     private void keep(Row row) throws IOException {
@@ -103,7 +105,8 @@ public final class ArchiveReader {
         spool.write(row.value());
     }
 
-    // Tables need the newest release, messages keep the order of the log, and slots need their runs. All else can come last.
+    // Tables need the newest release, messages keep the order of the log, and slots need their runs. All else can come
+    // last.
     private static boolean precedes(Later later, Item first) {
         int toTables = Key.ORDER.compare(later.key(), Key.Tables.ALL);
         return switch (first) {

@@ -67,7 +67,9 @@ public final class Archives {
                     ? new KontorException(
                             Code.NO_BACKUP,
                             root.address() + " holds no complete backup of a cluster"
-                                    + (unfinished().isEmpty() ? "" : "; " + unfinished().getLast()))
+                                    + (unfinished().isEmpty()
+                                            ? ""
+                                            : "; " + unfinished().getLast()))
                     : new KontorException(
                             Code.MOMENT_NOT_IN_BACKUP,
                             "the backup does not reach back to " + at + "; its oldest archive has "
@@ -118,7 +120,8 @@ public final class Archives {
     int dropBefore(Instant oldest, Manifest kept) {
         var all = found();
         var old = all.stream()
-                .filter(archive -> archive.moment().isBefore(oldest) && !archive.name().equals(kept.name()))
+                .filter(archive ->
+                        archive.moment().isBefore(oldest) && !archive.name().equals(kept.name()))
                 .toList();
         var leftovers = new ArrayList<>(folders());
         all.forEach(archive -> leftovers.remove(archive.name()));
@@ -186,7 +189,8 @@ public final class Archives {
         var earlier = found().stream()
                 .dropWhile(archive -> !archive.name().equals(name))
                 .skip(1)
-                .filter(archive -> archive.manifest() != null && problems(archive).isEmpty())
+                .filter(archive ->
+                        archive.manifest() != null && problems(archive).isEmpty())
                 .findFirst();
         return new KontorException(
                 Code.BACKUP_DAMAGED,

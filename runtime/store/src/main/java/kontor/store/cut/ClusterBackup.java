@@ -41,7 +41,10 @@ public record ClusterBackup(JournalStore store, int shards, String id, Place pla
         keys.run();
         var manifest = made.copy().writer().complete(id, made.moment(), shards);
         return new Result(
-                manifest, made.nodes(), made.held(), archives.dropBefore(made.moment().minus(retention), manifest));
+                manifest,
+                made.nodes(),
+                made.held(),
+                archives.dropBefore(made.moment().minus(retention), manifest));
     }
 
     private void requireOwnPlace(Archives archives) {

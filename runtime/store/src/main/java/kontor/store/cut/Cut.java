@@ -80,8 +80,9 @@ final class Cut {
                 lead.release();
                 copy.discard();
                 if (attempt == ATTEMPTS) {
-                    throw noCut(ATTEMPTS + " copies were void, the last because " + e.getMessage()
-                            + "; check the cluster with ./kontor doctor, and try again when no node starts, stops or deploys");
+                    throw noCut(
+                            ATTEMPTS + " copies were void, the last because " + e.getMessage()
+                                    + "; check the cluster with ./kontor doctor, and try again when no node starts, stops or deploys");
                 }
                 notice.accept("the copy begins again, because " + e.getMessage());
             }
@@ -100,8 +101,8 @@ final class Cut {
                 return moment.get();
             }
         }
-        throw noCut("the last writes could not be read within " + HOLDS.getLast().toSeconds()
-                + " s; try again under less load, or nearer to the store");
+        throw noCut("the last writes could not be read within "
+                + HOLDS.getLast().toSeconds() + " s; try again under less load, or nearer to the store");
     }
 
     /** Waits until every shard has an owner that notes its writes, and returns false if no node is running. */
@@ -123,8 +124,9 @@ final class Cut {
                 return false;
             }
             if (!unowned.isEmpty() && timing.passed(FAILOVER, since)) {
-                throw noCut(unowned.size() + " of " + shards + " shards, such as shard " + unowned.getFirst()
-                        + ", have no owner that answers; all nodes must be ready and have this version of Kontor, or all be stopped");
+                throw noCut(
+                        unowned.size() + " of " + shards + " shards, such as shard " + unowned.getFirst()
+                                + ", have no owner that answers; all nodes must be ready and have this version of Kontor, or all be stopped");
             }
             if (!told && !roll.isEmpty() && timing.passed(ROLL_CALL, since)) {
                 told = true;

@@ -26,7 +26,8 @@ import kontor.sdk.spi.Code;
  * @param shards the store's number of shards
  * @param pieces the pieces, in the order in which they were read
  */
-public record Manifest(int format, int items, String name, String store, Instant moment, int shards, List<Piece> pieces) {
+public record Manifest(
+        int format, int items, String name, String store, Instant moment, int shards, List<Piece> pieces) {
     static final int FORMAT = 1;
     static final String FILE = "manifest.json";
 
@@ -63,8 +64,9 @@ public record Manifest(int format, int items, String name, String store, Instant
         if (format > FORMAT || items > Items.VERSION) {
             throw new KontorException(
                     Code.NEWER_FORMAT,
-                    "the backup has an archive of format " + format + "." + items + ", and this version of Kontor reads up to "
-                            + FORMAT + "." + Items.VERSION + "; use the version that wrote it");
+                    "the backup has an archive of format " + format + "." + items
+                            + ", and this version of Kontor reads up to " + FORMAT + "." + Items.VERSION
+                            + "; use the version that wrote it");
         }
         return Optional.of(Wire.read(json, Manifest.class));
     }

@@ -175,7 +175,9 @@ final class Participant {
         void reportIfDue() {
             var notes = take();
             var next = stateAfter(notes);
-            if (next != state || reports == 0 || timing.passed(keys.isEmpty() ? HEARTBEAT : REPORT_PERIOD, reportedAt)) {
+            if (next != state
+                    || reports == 0
+                    || timing.passed(keys.isEmpty() ? HEARTBEAT : REPORT_PERIOD, reportedAt)) {
                 report(next, owned(), notes);
             }
         }

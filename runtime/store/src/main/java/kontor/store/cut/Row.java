@@ -56,7 +56,8 @@ record Row(String key, byte[] value) {
     /** Reads a piece whose checksum is right. */
     static List<Row> unpack(byte[] piece, int count) {
         var rows = new ArrayList<Row>(count);
-        try (var in = new DataInputStream(new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(piece))))) {
+        try (var in =
+                new DataInputStream(new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(piece))))) {
             while (rows.size() < count) {
                 rows.add(new Row(new String(in.readNBytes(in.readInt()), UTF_8), in.readNBytes(in.readInt())));
             }

@@ -69,7 +69,7 @@ final class StoreCopy implements Copy {
             });
         } catch (KontorException e) {
             // A node that dies in the middle of a write leaves the same picture, until its shards have new owners.
-            throw Code.SOURCE_DAMAGED.is(e.code()) ? new Voided(e.getMessage()) : e;
+            throw Code.SOURCE_DAMAGED.is(e.code()) ? new Voided(e.toString()) : e;
         }
     }
 
@@ -92,7 +92,8 @@ final class StoreCopy implements Copy {
             await(Parallel.all(
                             window,
                             GROUPS,
-                            group -> CompletableFuture.supplyAsync(() -> source.read(group), Thread::startVirtualThread)))
+                            group -> CompletableFuture.supplyAsync(
+                                    () -> source.read(group), Thread::startVirtualThread)))
                     .forEach(found -> found.forEach(item -> writer.replace(Row.of(item))));
         }
     }

@@ -61,7 +61,8 @@ final class SimulatedCluster {
         random = new Random(seed);
         IntStream.range(0, SHARDS * ROWS).forEach(i -> rows.put(key(i % SHARDS, i / SHARDS), 0L));
         IntStream.range(0, size).forEach(_ -> start(true));
-        IntStream.range(0, size == 0 ? 0 : SHARDS).forEach(shard -> nodes.get(shard % size).take(shard));
+        IntStream.range(0, size == 0 ? 0 : SHARDS)
+                .forEach(shard -> nodes.get(shard % size).take(shard));
         pass(500 + random.nextInt(1_000));
     }
 

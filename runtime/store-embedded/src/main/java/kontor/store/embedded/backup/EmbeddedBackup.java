@@ -40,7 +40,8 @@ public record EmbeddedBackup() implements ContinuousBackup {
         return catalog.timelines().stream()
                 .map(timeline -> catalog.intact(Catalog.headName(timeline)))
                 .filter(head -> head.isEmpty() || head.get().timeline().begun() <= limit)
-                .map(head -> head.map(one -> Math.min(one.end().complete(), limit)).orElse(limit))
+                .map(head ->
+                        head.map(one -> Math.min(one.end().complete(), limit)).orElse(limit))
                 .max(Long::compare)
                 .map(Micros::instant);
     }
