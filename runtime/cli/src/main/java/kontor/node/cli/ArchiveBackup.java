@@ -9,7 +9,9 @@ import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.CarriedFiles;
+import kontor.node.move.NodePresence;
 import kontor.node.restore.Timelines;
+import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.cut.Archives;
 import kontor.store.cut.ClusterBackup;
@@ -26,6 +28,9 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
         progress.done("copying " + config.store().place() + " to " + Text.plain(place.address()));
         try (var store = config.store().asItIs(config.site());
                 var keys = new KeyMirror(config.personalKeys(), place)) {
+            // The archive of a half-filled or abandoned store would be the newest, and in time replace all good ones.
+            NodePresence.requireUnmarked(store);
+            NodePresence.requireNoOlderNode(store, Code.NO_CONSISTENT_CUT, progress::done);
             var files = new CarriedFiles(store, config.personalKeys(), Path.of(System.getProperty("java.io.tmpdir")));
             var copies = new BackedUpFiles(place);
             Runnable beside = () -> {

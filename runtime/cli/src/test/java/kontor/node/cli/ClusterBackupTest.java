@@ -1,6 +1,7 @@
 package kontor.node.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kontor.kernel.port.Futures.await;
 import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import kontor.kernel.archive.Item;
@@ -19,6 +21,7 @@ import kontor.kernel.archive.Items;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.port.Meters;
 import kontor.node.OpenStore;
+import kontor.node.change.Operator;
 import kontor.node.change.Stage;
 import kontor.node.cli.CommandLines.Printed;
 import kontor.node.config.NodeConfig;
@@ -28,6 +31,7 @@ import kontor.store.archive.StoreArchive;
 import kontor.store.cut.ArchiveReader;
 import kontor.store.cut.Archives;
 import kontor.store.cut.ClusterBackup;
+import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
 import kontor.testkit.FreePorts;
@@ -157,14 +161,20 @@ final class ClusterBackupTest {
             var desk = stage.operator();
             sleeping = Practice.treat(desk, ADA);
             Practice.register(desk, BOB);
-            first = succeeded(source.run("backup", place, "--json")).json().path("moment").asText();
+            first = succeeded(source.run("backup", place, "--json"))
+                    .json()
+                    .path("moment")
+                    .asText();
             desk.write("POST", "/db/Client/bob/forget", "");
             desk.write("PATCH", "/db/Client/ada", "{'plan':'later'}");
             assertThat(succeeded(source.run("backup", place)).out()).contains("writes waited at most");
         }
         assertThat(Practice.filesWith(place, ADA.traces())).isEmpty();
-        assertThat(succeeded(source.run("backup", "--verify", "--from", place)).out()).contains("are intact");
-        assertThat(source.run("restore", "--from", place).exit()).as("its store is not empty").isOne();
+        assertThat(succeeded(source.run("backup", "--verify", "--from", place)).out())
+                .contains("are intact");
+        assertThat(source.run("restore", "--from", place).exit())
+                .as("its store is not empty")
+                .isOne();
 
         var single = site("single", "embedded");
         succeeded(single.run("restore", "--from", place, "--at", first));
@@ -191,13 +201,43 @@ final class ClusterBackupTest {
     }
 
     private void assertDamageIsNamed(Path place, String earlier) throws IOException {
-        var piece = "archives/" + new Archives(Places.folder(place)).choose(null).name() + "/000001.gz";
+        var piece =
+                "archives/" + new Archives(Places.folder(place)).choose(null).name() + "/000001.gz";
         Files.delete(place.resolve(piece));
         var target = site("damaged", "embedded");
 
         assertThat(target.run("restore", "--from", place).err()).contains("KON-3723", piece, "--at " + earlier);
         assertThat(target.run("backup", "--verify", "--from", place).exit()).isOne();
-        assertThat(succeeded(target.run("restore", "--from", place, "--at", earlier)).out())
+        assertThat(succeeded(target.run("restore", "--from", place, "--at", earlier))
+                        .out())
                 .contains("the newest archive is damaged");
+
+        var halfFilled = site("half", "third");
+        assertThat(halfFilled.run("restore", "--from", place).err()).contains("KON-3723");
+        assertThat(halfFilled.run("backup", place).err()).contains("KON-3751");
+    }
+
+    @Test
+    void anIdleNodeOfAnEarlierVersionStopsABackupAndAMove() throws Exception {
+        var source = site("source", "third");
+        try (var stage = source.start()) {
+            Practice.register(stage.operator(), ADA);
+        }
+        var target = site("target", "embedded").home().resolve("kontor.conf");
+
+        assertThat(besideOlderNode(source, "backup", folder.resolve("place"))).contains("KON-3771", "earlier version");
+        assertThat(besideOlderNode(source, "move", "--to", target)).contains("KON-3753", "earlier version");
+    }
+
+    /** Returns the errors of a command. Such a node leaves no sign, writes nothing, and takes back a shard that it has lost. */
+    private static String besideOlderNode(Site site, Object... command) {
+        try (var store = OpenStore.withoutNouns(site.config(), Meters.NONE)) {
+            await(store.plain().deleteSnapshots("kontor|nodes", new Bounds(0, 0, 0, Long.MAX_VALUE)));
+            long epoch = await(store.own(0));
+            var printed = CompletableFuture.supplyAsync(() -> site.run(command), Thread::startVirtualThread);
+            Operator.await(() -> printed.isDone() || !await(store.stillOwns(0, epoch)), lost -> lost);
+            await(store.own(0));
+            return printed.join().err();
+        }
     }
 }

@@ -99,6 +99,10 @@ record Mark(
         return state == State.LEAVING || state == State.LEFT;
     }
 
+    boolean isFilled() {
+        return state == State.FILLED;
+    }
+
     boolean isUnfinished() {
         return state == State.FILLING || state == State.COMPARED;
     }

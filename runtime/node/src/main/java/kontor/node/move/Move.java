@@ -73,6 +73,7 @@ public final class Move {
             var sign = NodePresence.sign(source.plain());
             if (mark == null) {
                 requireStopped(from, source, sign);
+                NodePresence.requireNoOlderNode(source, Code.SOURCE_IN_USE, listener::say);
             }
             keys.check();
             if (FileCopies.areIn(source)) {
@@ -171,7 +172,7 @@ public final class Move {
     private void run(@Nullable Mark earlier, String sign, KeyMove keys) throws IOException {
         var sql = new SqlFiles(from.data(), to.data());
         var marks = earlier == null ? begin(sign, sql) : resume(earlier);
-        if (marks.target().state() == State.FILLED) {
+        if (marks.target().isFilled()) {
             listener.say(place(from) + " is already moved to " + place(to));
             return;
         }

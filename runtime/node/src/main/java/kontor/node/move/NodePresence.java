@@ -9,8 +9,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kontor.node.internal.Journals;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
@@ -33,6 +36,9 @@ public final class NodePresence implements AutoCloseable {
 
     /** A sign of this age is not watched, whatever the difference between the clocks. */
     private static final Duration LONG_AGO = Duration.ofMinutes(10);
+
+    /** An idle node asks for each of its shards every ten seconds, and claims a lost one again after four more. */
+    private static final Duration RECLAIMED = Duration.ofSeconds(20);
 
     private final JournalStore store;
     private final CompletableFuture<String> marked = new CompletableFuture<>();
@@ -96,7 +102,7 @@ public final class NodePresence implements AutoCloseable {
         closed.complete(true);
     }
 
-    // --- as a move sees it
+    // --- as a command sees it
 
     private static Optional<Snapshot> last(PlainJournal journal) {
         return await(journal.load(NAME, new Bounds(0, 0, 0, Long.MAX_VALUE)));
@@ -113,11 +119,39 @@ public final class NodePresence implements AutoCloseable {
     static boolean staysAt(String sign, PlainJournal journal) {
         long age =
                 System.currentTimeMillis() - last(journal).map(Snapshot::time).orElse(0L);
+        return holdsFor(age > LONG_AGO.toMillis() ? Duration.ZERO : QUIET, () -> sign.equals(sign(journal)));
+    }
+
+    /**
+     * Refuses a shared store on which a node of a version without signs is running. An idle one writes nothing, so a shard is taken from
+     * it, which it soon takes back. That is tried only on a store that this version has neither run on nor filled.
+     *
+     * @param notice receives a sentence before the wait
+     */
+    public static void requireNoOlderNode(JournalStore store, Code refusal, Consumer<String> notice) {
+        if (!store.shared()
+                || last(store.plain()).isPresent()
+                || Mark.of(store.plain()).filter(Mark::isFilled).isPresent()
+                || await(store.shards()).isEmpty()) {
+            return;
+        }
+        notice.accept("watching for " + RECLAIMED.toSeconds() + " s whether a node of an earlier version is running");
+        long epoch = await(store.own(0));
+        if (!holdsFor(RECLAIMED, () -> await(store.stillOwns(0, epoch)))) {
+            throw new KontorException(
+                    refusal,
+                    "a node of an earlier version is running on this store; stop all nodes, or upgrade them first");
+        }
+    }
+
+    private static boolean holdsFor(Duration time, BooleanSupplier condition) {
         var step = PERIOD.dividedBy(4);
-        long looks = age > LONG_AGO.toMillis() ? 0 : QUIET.dividedBy(step);
-        for (long look = 0; look < looks && sign.equals(sign(journal)); look++) {
+        for (long look = 0; look < time.dividedBy(step); look++) {
+            if (!condition.getAsBoolean()) {
+                return false;
+            }
             within(step, new CompletableFuture<>());
         }
-        return sign.equals(sign(journal));
+        return condition.getAsBoolean();
     }
 }
