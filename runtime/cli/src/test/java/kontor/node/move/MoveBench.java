@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -36,7 +37,20 @@ final class MoveBench {
     Path folder;
 
     @Test
-    void betweenFoldersToCassandraAndBack() throws IOException {
+    void betweenFolders() throws IOException {
+        measure(filled(), embedded("second"));
+    }
+
+    @Test
+    void toCassandraAndBack() throws IOException {
+        var cluster = configured("cluster", """
+                store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", keyspace = bench, timeout = 60 s } }
+                """.formatted(CassandraServer.shared().address().getPort()));
+        measure(filled(), cluster);
+        measure(cluster, embedded("last"));
+    }
+
+    private Path filled() throws IOException {
         var first = embedded("first");
         var config = NodeConfig.load(first, Map.of());
         int entities = Integer.getInteger("kontor.move.entities");
@@ -46,13 +60,7 @@ final class MoveBench {
                 await(Parallel.each(some.boxed().toList(), 1_000, number -> create(store, number)));
             }
         }
-        measure(first, embedded("second"));
-        var cluster = configured(
-                "cluster", """
-                store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", keyspace = bench, timeout = 60 s } }
-                """.formatted(CassandraServer.shared().address().getPort()));
-        measure(folder.resolve("second"), cluster);
-        measure(cluster, embedded("last"));
+        return first;
     }
 
     private static CompletionStage<Void> create(Store store, int number) {
@@ -76,12 +84,17 @@ final class MoveBench {
             var _ = watch.scheduleWithFixedDelay(
                     () -> most.accumulateAndGet(liveHeap(), Math::max), 0, 3, TimeUnit.SECONDS);
             long began = System.nanoTime();
+            var used = processorTime();
             var printed = kontor("move", "--conf", from.toString(), "--to", to.toString());
             assertThat(printed.exit()).as(printed.err()).isZero();
             System.err.printf(
-                    "move %s to %s: %.1f s, at most %d MB of live heap%n",
-                    from.getFileName(), to.getFileName(), (System.nanoTime() - began) / 1e9, most.get() >> 20);
+                    "move %s to %s: %.1f s, %d s of processor time, at most %d MB of live heap%n",
+                    from.getFileName(), to.getFileName(), (System.nanoTime() - began) / 1e9, processorTime().minus(used).toSeconds(), most.get() >> 20);
         }
+    }
+
+    private static Duration processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
     private static long liveHeap() {

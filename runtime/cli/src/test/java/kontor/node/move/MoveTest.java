@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.webhook.Outgoing.EventRef;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
@@ -19,8 +20,11 @@ import kontor.node.config.OwnFile;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
 import kontor.node.restore.Timelines;
+import kontor.node.webhook.Partner;
+import kontor.node.webhook.ReplayPages;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,10 +46,13 @@ final class MoveTest {
     @TempDir
     Path folder;
 
+    @AutoClose
+    private final Partner partner = new Partner();
+
     private Path store(String name, String settings) throws IOException {
         var home = Files.createDirectories(folder.resolve(name));
         Files.writeString(
-                conf(home), "kontor { shards = 8, data = \"%s\" }\n%s".formatted(home.resolve("data"), settings));
+                conf(home), Partner.ALLOWED + "kontor.data = \"%s\"\n%s".formatted(home.resolve("data"), settings));
         return home;
     }
 
@@ -75,10 +82,12 @@ final class MoveTest {
         String sleeper;
         List<String> ids;
         String history;
+        Subscribed subscribed;
         try (var stage = start(first, jar)) {
             sleeper = Practice.treat(stage.operator(), ada);
             Practice.register(stage.operator(), new Person("bob", "Bobbin Forgettable"));
             stage.operator().write("POST", "/db/Client/bob/forget", "");
+            subscribed = subscribe(stage.operator());
             ids = stage.operator().stream("lastEventId=@0", "id", 20);
             history = stage.operator().get("/db/Client/ada/history").toString();
         }
@@ -87,9 +96,12 @@ final class MoveTest {
 
         moved(first, cluster);
         List<String> inCluster;
+        long replayEnd;
         try (var stage = start(cluster, jar)) {
             inCluster = resumesAtEachOf(ids, stage.operator());
             assertThat(stage.operator().get("/db/Client/ada/history")).hasToString(history);
+            replayEnd = replayGoesOn(stage, subscribed.first(), subscribed.third());
+            resumeAndReplay(subscribed, stage.operator());
             assertThat(move(cluster, last).err()).contains("KON-3753");
         }
         moved(cluster, last);
@@ -98,6 +110,7 @@ final class MoveTest {
             var desk = stage.operator();
             resumesAtEachOf(ids, desk);
             resumesAtEachOf(inCluster, desk);
+            replayGoesOn(stage, subscribed.first(), replayEnd);
             assertThat(desk.get("/db/Client/ada/history")).hasToString(history);
             assertThat(desk.get("/db/Client/bob").toString()).doesNotContain("Bobbin");
             assertThat(desk.call("POST", "/db/Client/eve", "{'name':'Eve','email':'" + ada.email() + "'}"))
@@ -107,9 +120,53 @@ final class MoveTest {
             assertThat(Operator.await(() -> desk.count("Delivery", "{'subject':'Reminder ada'}"), sent -> sent > 0))
                     .isOne();
         }
+        assertNothingWasRepeated(last, subscribed);
+    }
+
+    private void assertNothingWasRepeated(Path last, Subscribed subscribed) {
         try (var store = config(last).store().asItIs(config(last).site())) {
             assertThat(Timelines.of(store.plain()).restores()).isEmpty();
         }
+        assertThat(partner.taken())
+                .allMatch(request -> request.isSignedWith(subscribed.secret()))
+                .map(request -> request.json().get("subject").asText())
+                .as("each event, and its replay")
+                .containsExactlyInAnyOrder("v1", "v2", "v3", "v4", "v1", "v2", "v3", "v4");
+    }
+
+    /** A paused subscription with one event in its queue, and the positions of the first and the third that it has delivered. */
+    private record Subscribed(String id, String secret, long first, long third) {}
+
+    private Subscribed subscribe(Operator desk) throws Exception {
+        var made = desk.write("POST", "/subscriptions", "{'url':'" + partner.url() + "','events':['Visit.created']}");
+        var id = made.get("id").asText();
+        var visit = "{'client':'ada','fee':1}";
+        List.of("v1", "v2", "v3").forEach(one -> desk.write("POST", "/db/Visit/" + one, visit));
+        awaitSent(desk, 3);
+        desk.write("POST", "/subscriptions/" + id + "/pause", "");
+        desk.write("POST", "/db/Visit/v4", visit);
+        var positions = desk.stream("lastEventId=@0&type=Visit.created", "id", 3).stream()
+                .map(position -> Long.parseLong(position.substring(1)))
+                .toList();
+        return new Subscribed(id, made.get("secret").asText(), positions.getFirst(), positions.getLast());
+    }
+
+    private static void resumeAndReplay(Subscribed subscribed, Operator desk) {
+        var path = "/subscriptions/" + subscribed.id();
+        desk.write("POST", path + "/resume", "");
+        desk.write("POST", path + "/replay", "{'since':'2000-01-01T00:00:00Z'}");
+        awaitSent(desk, 8);
+    }
+
+    /** Checks that a replay goes on between positions of earlier stores, and returns its end as it keeps it from here on. */
+    private static long replayGoesOn(Stage stage, long after, long end) {
+        var page = ReplayPages.between(stage.node(), "Visit.created", after, end);
+        assertThat(page.events()).map(EventRef::subject).containsExactly("v2", "v3");
+        return page.end();
+    }
+
+    private static void awaitSent(Operator desk, int deliveries) {
+        Operator.await(() -> desk.count("WebhookDelivery", "{'state':'sent'}"), sent -> sent >= deliveries);
     }
 
     private String cassandra() {

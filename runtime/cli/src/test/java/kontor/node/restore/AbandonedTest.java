@@ -5,7 +5,10 @@ import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import kontor.node.KontorNode;
 import kontor.node.OpenStore;
 import kontor.node.access.Caller;
 import kontor.node.change.Operator;
+import kontor.node.change.Sources;
 import kontor.node.webhook.Partner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +33,25 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class AbandonedTest {
     private static final String COUNTS = "mail 2, charge 2, fetch 1, webhook 1, step 2; 3 may be repeated";
+
+    private static final Sources SHOP = Sources.of("shop", "Shop")
+            .type("shop.Sale", "@Noun public record Sale(String id) {}")
+            .type("shop.Shop", """
+                    import kontor.sdk.api.ShippoApi.*;
+
+                    public final class Shop implements Business {
+                        final Rule sell = on($.Sale.created, sale -> {
+                            var paid = api.stripe.createPaymentIntent(BigDecimal.TEN, "cus_ada");
+                            api.stripe.paymentStatus(paid.id());
+                            api.stripe.refund(paid.id(), new BigDecimal("3.50"));
+                            var home = new Address("Ada", "1 Main St", "Berlin", null, "10115", "DE");
+                            api.shippo.createShipment(home, home, List.of(new Parcel(BigDecimal.ONE, "10x10x10")));
+                            api.sqlOrEmbedded("books").transaction("post", connection -> {});
+                            api.sqlOrEmbedded("books").query("look", Integer.class, connection -> 1);
+                            api.slack.send("#sales", "Sold");
+                        });
+                    }
+                    """);
 
     @TempDir
     Path folder;
@@ -170,6 +193,51 @@ final class AbandonedTest {
         assertThat(list(admin).toString())
                 .contains("[forgotten]", "\"state\":\"cancelled\"")
                 .doesNotContain("-private@");
+    }
+
+    @Test
+    void refundsLabelsTransactionsAndPostsAreListedAndReadsAreNot() throws Exception {
+        var shop = new Inn(folder, SHOP.jar(folder), mailbox);
+        var slack = slack();
+        var settings = "kontor.slack { token-file = \"%s\", url = \"http://127.0.0.1:%d/\" }"
+                .formatted(
+                        Files.writeString(folder.resolve("token"), "xoxb-test"),
+                        slack.getAddress().getPort());
+        Instant moment;
+        try (var node = KontorNode.start(shop.config("data", settings), shop.businesses())) {
+            var desk = new Operator(node.url());
+            moment = copy();
+            desk.write("POST", "/db/Sale/one", "{}");
+            awaitQuiet(desk, 1);
+        } finally {
+            slack.stop(0);
+        }
+        assertThat(shop.afterRestore("restored", "data", moment).getFirst())
+                .endsWith("slack 1, charge 1, refund 1, label 1, sql 1; 0 may be repeated.");
+
+        try (var node = shop.start("restored")) {
+            var items = list(new Caller(node.url(), "")).stream()
+                    .collect(Collectors.toMap(item -> item.get("kind").asText(), item -> item));
+            assertThat(items.get("slack").at("/details/to").asText()).isEqualTo("#sales");
+            assertThat(items.get("refund").at("/details/amount").decimalValue()).isEqualByComparingTo("3.50");
+            assertThat(items.get("label").at("/details/trackingNumber").asText())
+                    .isNotEmpty();
+            assertThat(items.get("sql").get("target").asText()).contains("books", "post");
+            assertThat(items.values())
+                    .allMatch(item -> item.at("/origin/subject").asText().equals("one"));
+        }
+    }
+
+    private static HttpServer slack() throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("{\"ok\":true,\"ts\":\"1.2\"}".getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.start();
+        return server;
     }
 
     @Test

@@ -60,11 +60,13 @@ final class PausedTest {
 
         try (var node = inn.start("data")) {
             var desk = new Operator(node.url());
+            node.deploy(Inn.withAlarm(folder, partner));
             var due = Instant.now().plusSeconds(4);
             await(Instant::now, due::isBefore);
             assertThat(partner.taken()).isEqualTo(before);
             assertThat(mailbox.recipients()).isEmpty();
             assertThat(ticks(desk)).isEqualTo(ticks);
+            assertThat(desk.get("/runs?rule=Inn.alarm").get("items")).isEmpty();
 
             assertThat(kontor("resume", "--url", node.url()).out())
                     .startsWith("resumed at")
@@ -73,6 +75,7 @@ final class PausedTest {
             partner.awaitTaken(4);
             await(mailbox::recipients, all -> !all.isEmpty());
             await(() -> ticks(desk), later -> !later.equals(ticks));
+            await(() -> desk.get("/runs?rule=Inn.alarm").get("items"), all -> !all.isEmpty());
             assertThat(desk.get("/health/ready").has("paused")).isFalse();
         }
         assertThat(Inn.told(partner)).containsExactlyInAnyOrder("napped ada", "rang bob", "rang dan");

@@ -52,6 +52,13 @@ public record Inn(Path folder, Path jar, Mailbox mailbox) {
         return new Inn(folder, SOURCES.edit("PARTNER", partner.url()).jar(folder), mailbox);
     }
 
+    /** Returns a later release, which has a second schedule. */
+    public static Businesses withAlarm(Path folder, Partner partner) {
+        var later = SOURCES.edit("PARTNER", partner.url())
+                .edit("final Rule clock", "final Rule alarm = every(\"* * * * * *\", () -> {}); final Rule clock");
+        return Businesses.load(List.of(later.jar(folder)));
+    }
+
     /** Returns the configuration of a node with this data folder. All have the same folder of persons' keys. */
     public NodeConfig config(String data, String more) throws IOException {
         var settings =
