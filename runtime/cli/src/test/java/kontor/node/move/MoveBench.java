@@ -43,7 +43,8 @@ final class MoveBench {
 
     @Test
     void toCassandraAndBack() throws IOException {
-        var cluster = configured("cluster", """
+        var cluster = configured(
+                "cluster", """
                 store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", keyspace = bench, timeout = 60 s } }
                 """.formatted(CassandraServer.shared().address().getPort()));
         measure(filled(), cluster);
@@ -89,7 +90,11 @@ final class MoveBench {
             assertThat(printed.exit()).as(printed.err()).isZero();
             System.err.printf(
                     "move %s to %s: %.1f s, %d s of processor time, at most %d MB of live heap%n",
-                    from.getFileName(), to.getFileName(), (System.nanoTime() - began) / 1e9, processorTime().minus(used).toSeconds(), most.get() >> 20);
+                    from.getFileName(),
+                    to.getFileName(),
+                    (System.nanoTime() - began) / 1e9,
+                    processorTime().minus(used).toSeconds(),
+                    most.get() >> 20);
         }
     }
 

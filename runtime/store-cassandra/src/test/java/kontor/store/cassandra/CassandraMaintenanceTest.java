@@ -120,6 +120,40 @@ class CassandraMaintenanceTest {
         }
     }
 
+    @Test
+    void aNewColumnIsFilledEvenIfTheOldOneWasRecordedByAClockThatIsAhead() {
+        var session = Keyspace.emptied();
+        var name = "Early" + System.nanoTime();
+        var before = noun(name, First.class);
+        try (var store = over(session, before)) {
+            var fields = (ObjectNode) Json.parse("{\"id\":\"a\",\"worth\":\"7\"}");
+            write(store, stored(before, "a", EntityState.NONE, new EntityCommand.Create(fields), 1));
+        }
+        var old = columnOfWorth(session, name);
+        session.execute(
+                "UPDATE k_column USING TIMESTAMP ? SET kind = ?, name = ?, ready = true WHERE noun = ? AND field = ?",
+                (System.currentTimeMillis() + 3_600_000) * 1_000,
+                old.kind(),
+                old.name(),
+                name,
+                old.field());
+
+        try (var store = over(session, noun(name, Second.class))) {
+            assertThat(columnOfWorth(session, name).ready()).isFalse();
+            store.refresh();
+        }
+
+        assertThat(columnOfWorth(session, name).ready()).isTrue();
+        assertThat(columnOfWorth(session, name).name()).isNotEqualTo(old.name());
+    }
+
+    private static NounTables.Column columnOfWorth(CqlSession session, String noun) {
+        return await(NounTables.read(new Cql(session))).stream()
+                .filter(column -> column.noun().equals(noun) && column.field().equals("worth"))
+                .findAny()
+                .orElseThrow();
+    }
+
     /** Before a deployment. */
     public record Singer(String id, @Unique String nick) {}
 

@@ -141,14 +141,25 @@ public final class NounTables extends Nouns<NounTable> {
         return Parallel.each(
                 columns,
                 8,
-                column -> cql.run(
-                        "INSERT INTO k_column(noun, field, kind, name, key, ready) VALUES(?, ?, ?, ?, ?, ?)",
-                        column.noun(),
-                        column.field(),
-                        column.kind(),
-                        column.name(),
-                        column.key(),
-                        column.ready()));
+                column -> nextTimestamp(cql, column.noun(), column.field())
+                        .thenCompose(timestamp -> cql.run(
+                                "INSERT INTO k_column(noun, field, kind, name, key, ready) VALUES(?, ?, ?, ?, ?, ?)"
+                                        + " USING TIMESTAMP ?",
+                                column.noun(),
+                                column.field(),
+                                column.kind(),
+                                column.name(),
+                                column.key(),
+                                column.ready(),
+                                timestamp)));
+    }
+
+    // The row's last writer may have had a clock that is ahead. A new column whose note were lost would never be filled.
+    private static CompletionStage<Long> nextTimestamp(Cql cql, String noun, String field) {
+        return cql.all("SELECT writetime(ready) FROM k_column WHERE noun = ? AND field = ?", noun, field)
+                .thenApply(rows -> Math.max(
+                        ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()),
+                        rows.isEmpty() ? 0 : rows.getFirst().getLong(0) + 1));
     }
 
     /** Returns the nouns whose rows must be rebuilt from their events. */
@@ -180,10 +191,12 @@ public final class NounTables extends Nouns<NounTable> {
         return Parallel.each(
                         table.fields(),
                         8,
-                        field -> cql.run(
-                                "UPDATE k_column SET ready = true WHERE noun = ? AND field = ?",
-                                table.storedName(),
-                                field.storedName()))
+                        field -> nextTimestamp(cql, table.storedName(), field.storedName())
+                                .thenCompose(timestamp -> cql.run(
+                                        "UPDATE k_column USING TIMESTAMP ? SET ready = true WHERE noun = ? AND field = ?",
+                                        timestamp,
+                                        table.storedName(),
+                                        field.storedName())))
                 .thenAccept(_ -> table.markReady());
     }
 
