@@ -130,8 +130,8 @@ final class MoveTest {
         assertThat(partner.taken())
                 .allMatch(request -> request.isSignedWith(subscribed.secret()))
                 .map(request -> request.json().get("subject").asText())
-                .as("each event, and its replay")
-                .containsExactlyInAnyOrder("v1", "v2", "v3", "v4", "v1", "v2", "v3", "v4");
+                .as("each event, and the replay with the visit from before the subscription")
+                .containsExactlyInAnyOrder("v1", "v2", "v3", "v4", "v-ada", "v1", "v2", "v3", "v4");
     }
 
     /** A paused subscription with one event in its queue, and the positions of the first and the third that it has delivered. */
@@ -145,7 +145,8 @@ final class MoveTest {
         awaitSent(desk, 3);
         desk.write("POST", "/subscriptions/" + id + "/pause", "");
         desk.write("POST", "/db/Visit/v4", visit);
-        var positions = desk.stream("lastEventId=@0&type=Visit.created", "id", 3).stream()
+        var positions = desk.stream("lastEventId=@0&type=Visit.created", "id", 4).stream()
+                .skip(1)
                 .map(position -> Long.parseLong(position.substring(1)))
                 .toList();
         return new Subscribed(id, made.get("secret").asText(), positions.getFirst(), positions.getLast());
@@ -155,7 +156,7 @@ final class MoveTest {
         var path = "/subscriptions/" + subscribed.id();
         desk.write("POST", path + "/resume", "");
         desk.write("POST", path + "/replay", "{'since':'2000-01-01T00:00:00Z'}");
-        awaitSent(desk, 8);
+        awaitSent(desk, 9);
     }
 
     /** Checks that a replay goes on between positions of earlier stores, and returns its end as it keeps it from here on. */
