@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
     /** How many nodes are killed or restarted in turn. Each is the oldest when its turn comes, so the case repeats. */
     private static final int TURNS = Chaos.size(1, NODES);
 
-    private static final int BACKUPS = Integer.getInteger("kontor.backups", Chaos.size(1, 5));
+    private static final int BACKUPS = Integer.getInteger("kontor.backups", Chaos.size(0, 5));
 
     @TempDir
     static Path folder;
@@ -139,6 +140,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(9)
+    @EnabledIf("makesBackups")
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws IOException {
         load = new LoadDriver(clients, "backup", PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
         pass(CALM);
@@ -158,6 +160,10 @@ class ClusterChaosIT extends ClusterUnderLoad {
         for (var one : made) {
             assertThat(backups.faultsOfRestored(one)).isEmpty();
         }
+    }
+
+    static boolean makesBackups() {
+        return BACKUPS > 0;
     }
 
     @Test

@@ -154,7 +154,8 @@ public final class NounTables extends Nouns<NounTable> {
                                 timestamp)));
     }
 
-    // The row's last writer may have had a clock that is ahead. A new column whose note were lost would never be filled.
+    // The row's last writer may have had a clock that is ahead. A new column whose note were lost would never be
+    // filled.
     private static CompletionStage<Long> nextTimestamp(Cql cql, String noun, String field) {
         return cql.all("SELECT writetime(ready) FROM k_column WHERE noun = ? AND field = ?", noun, field)
                 .thenApply(rows -> Math.max(
