@@ -4,24 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map.Entry;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** {@code docker/compose.yaml} and its load balancer. */
-class ComposeTest {
+class ComposeTest extends Composition {
     private static final Pattern SERVER = Pattern.compile("server (\\S+) (\\S+):(\\d+)");
-    private static final Pattern TARGET = Pattern.compile("(?m)^FROM .* AS (\\S+)$");
     private static final List<String> NODES = List.of("kontor-1", "kontor-2", "kontor-3");
 
-    private final JsonNode compose = Repository.yaml("docker/compose.yaml").getFirst();
-
-    private JsonNode service(String name) {
-        return compose.path("services").path(name);
+    ComposeTest() {
+        super("docker/compose.yaml", List.of("schema", "kontor-1", "backup"));
     }
 
     @Test
@@ -50,27 +43,6 @@ class ComposeTest {
             assertThat(service(name).path("image")).isEqualTo(service("schema").path("image"));
             assertThat(service(name).path("pull_policy").asText()).isEqualTo("never");
             assertThat(service(name).path("depends_on").has("schema")).isTrue();
-        }
-    }
-
-    @Test
-    void aNodeMayDoNoMoreThanItMust() {
-        for (var name : List.of("schema", "kontor-1", "backup")) {
-            assertThat(service(name).path("read_only").asBoolean()).isTrue();
-            assertThat(service(name).path("user").asText()).isEqualTo("10001:10001");
-            assertThat(service(name).at("/cap_drop/0").asText()).isEqualTo("ALL");
-            assertThat(service(name).at("/security_opt/0").asText()).isEqualTo("no-new-privileges:true");
-        }
-    }
-
-    @Test
-    void theNodesKnowTheirVariables() {
-        for (var name : List.of("schema", "kontor-1", "backup")) {
-            var variables = service(name).path("environment").properties().stream()
-                    .map(Entry::getKey)
-                    .toList();
-            assertThat(variables).hasSizeGreaterThan(8);
-            assertThat(Repository.explained()).as(name).containsAll(variables);
         }
     }
 
@@ -115,52 +87,6 @@ class ComposeTest {
                 .containsExactlyElementsOf(
                         NODES.stream().map(node -> node + ":" + port).toList());
         assertThat(Repository.read("docker/Dockerfile")).contains("EXPOSE 8080 " + port);
-    }
-
-    @Test
-    void everythingThatIsNamedIsThere() {
-        var services = new TreeSet<String>();
-        compose.path("services").fieldNames().forEachRemaining(services::add);
-        for (var service : compose.path("services")) {
-            var needed = service.path("depends_on");
-            var names = new ArrayList<String>();
-            needed.fieldNames().forEachRemaining(names::add);
-            needed.forEach(one -> {
-                if (one.isTextual()) {
-                    names.add(one.asText());
-                }
-            });
-            assertThat(services).containsAll(names);
-            for (var volume : service.path("volumes")) {
-                var source = volume.asText().split(":", 2)[0];
-                if (source.startsWith("./")) {
-                    assertThat(Repository.root().resolve("docker").resolve(source))
-                            .isRegularFile();
-                } else {
-                    assertThat(compose.path("volumes").has(source)).as(source).isTrue();
-                }
-            }
-            if (service.has("build")) {
-                var build = service.path("build");
-                assertThat(Repository.root().resolve(build.path("dockerfile").asText()))
-                        .isRegularFile();
-                assertThat(TARGET.matcher(Repository.read("docker/Dockerfile"))
-                                .results()
-                                .map(found -> found.group(1)))
-                        .contains(build.path("target").asText());
-            }
-        }
-    }
-
-    @Test
-    void onlyTheBalancerIsReachedAndOnlyFromThisMachine() {
-        var published = compose.path("services").properties().stream()
-                .filter(service -> service.getValue().has("ports"))
-                .collect(Collectors.toMap(
-                        Entry::getKey, service -> service.getValue().path("ports")));
-        assertThat(published).containsOnlyKeys("balancer");
-        assertThat(published.get("balancer"))
-                .allSatisfy(port -> assertThat(port.asText()).startsWith("127.0.0.1:"));
     }
 
     @Test
