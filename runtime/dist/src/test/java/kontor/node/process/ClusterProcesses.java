@@ -2,6 +2,7 @@ package kontor.node.process;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.node.history.Nodes;
@@ -26,8 +29,11 @@ final class ClusterProcesses implements AutoCloseable {
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
+    private final List<Wire> toStore = new ArrayList<>();
     private final Set<Integer> apart = ConcurrentHashMap.newKeySet();
     private final Set<Integer> unanswered = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger cuts = new AtomicInteger();
+    private volatile Pattern fatal = Pattern.compile("");
 
     private ClusterProcesses() {}
 
@@ -85,9 +91,25 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     private int wireToStore(int node, int port) throws IOException {
-        var wire = new Wire(port, _ -> node, (from, forth) -> forth || !unanswered.contains(from));
-        wires.add(wire);
+        var wire = new Wire(port, _ -> node, new StoreGate());
+        toStore.add(wire);
         return wire.port();
+    }
+
+    private final class StoreGate implements Wire.Gate {
+        @Override
+        public boolean isOpen(int origin, boolean forth) {
+            return forth || !unanswered.contains(origin);
+        }
+
+        @Override
+        public boolean cutsAt(boolean forth, byte[] bytes, int count) {
+            return !forth
+                    && cuts.get() > 0
+                    && fatal.matcher(new String(bytes, 0, count, StandardCharsets.ISO_8859_1))
+                            .find()
+                    && cuts.getAndDecrement() > 0;
+        }
     }
 
     /** Returns the node that a connection comes from, or -1. */
@@ -131,6 +153,21 @@ final class ClusterProcesses implements AutoCloseable {
         unanswered.clear();
     }
 
+    /** Closes the connection of the store's next response that has this pattern, in place of delivering it. */
+    void cutNextAnswerOfStore(Pattern pattern) {
+        fatal = pattern;
+        cuts.set(1);
+    }
+
+    boolean isCutPending() {
+        return cuts.get() > 0;
+    }
+
+    /** Closes all connections between the nodes and the store. */
+    void severStore() {
+        toStore.forEach(Wire::sever);
+    }
+
     void awaitReady() throws IOException {
         for (var node : nodes) {
             node.awaitReady();
@@ -167,5 +204,6 @@ final class ClusterProcesses implements AutoCloseable {
     public void close() {
         nodes.forEach(NodeProcess::close);
         wires.forEach(Wire::close);
+        toStore.forEach(Wire::close);
     }
 }

@@ -1,7 +1,9 @@
 package kontor.node.process;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * The store of a cluster of processes, as its nodes are told of it.
@@ -32,5 +34,16 @@ record ClusterStore(boolean needsSeeds, Environment environment) {
                         "datacenter1",
                         "KONTOR_CASSANDRA_KEYSPACE",
                         keyspace));
+    }
+
+    /** Returns a database on the servers at these ports, of which one is the primary. {@code login} is "user:password". */
+    static ClusterStore postgres(List<Integer> ports, String database, String login) {
+        return new ClusterStore(false, wiring -> {
+            var url = new StringJoiner(",", "postgres://" + login + "@", "/" + database);
+            for (int port : ports) {
+                url.add("127.0.0.1:" + wiring.to(port));
+            }
+            return Map.of("KONTOR_STORE", "postgres", "KONTOR_POSTGRES_URL", url.toString());
+        });
     }
 }

@@ -60,11 +60,13 @@ abstract class ClusterUnderLoad {
     }
 
     /** Starts the nodes on a store that runs. */
-    void startNodes(Path folder, ClusterStore store, int count) throws IOException {
+    void startNodes(Path folder, ClusterStore store, int count, Path... moreBusinesses) throws IOException {
         say("seed " + seed);
         var began = Instant.now();
         Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
-        cluster = ClusterProcesses.start(folder, store, count, List.of(BusinessJar.of(folder, Ledger.class)));
+        var businesses = new ArrayList<>(List.of(moreBusinesses));
+        businesses.add(BusinessJar.of(folder, Ledger.class));
+        cluster = ClusterProcesses.start(folder, store, count, businesses);
         clients = cluster.clients();
         reader = new HistoryReader(clients);
         ready = Instant.now();

@@ -32,6 +32,11 @@ final class Wire implements AutoCloseable {
          * @param forth whether the bytes travel away from the initiator
          */
         boolean isOpen(int origin, boolean forth);
+
+        /** Whether the connection is closed in place of passing these bytes on. */
+        default boolean cutsAt(boolean forth, byte[] bytes, int count) {
+            return false;
+        }
     }
 
     /** Listens on a free loopback port; {@code origin} identifies the initiator of a connection. */
@@ -95,7 +100,7 @@ final class Wire implements AutoCloseable {
     private void copy(InputStream in, OutputStream out, int from, boolean forth) throws IOException {
         var buffer = new byte[64 * 1024];
         int count;
-        while ((count = in.read(buffer)) >= 0) {
+        while ((count = in.read(buffer)) >= 0 && !gate.cutsAt(forth, buffer, count)) {
             while (!gate.isOpen(from, forth) && !server.isClosed()) {
                 LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
             }
@@ -112,9 +117,14 @@ final class Wire implements AutoCloseable {
         }
     }
 
+    /** Closes the connections that are open. New ones are accepted. */
+    void sever() {
+        open.forEach(this::close);
+    }
+
     @Override
     public void close() {
         close(server);
-        open.forEach(this::close);
+        sever();
     }
 }

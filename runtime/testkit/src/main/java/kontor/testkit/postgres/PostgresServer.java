@@ -1,6 +1,5 @@
 package kontor.testkit.postgres;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,14 +7,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +25,6 @@ public final class PostgresServer implements AutoCloseable {
     /** The administrator. */
     public static final String USER = "kontor_admin";
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMillis(50);
-    // PostgreSQL refuses to run as root.
-    private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
-    private static final String UNPRIVILEGED = "nobody";
     // SIGQUIT ends the server and its sessions as a crash would. A line asks for that alone, and keeps the data.
     private static final String WATCHED = """
             "$@" >>server.log 2>&1 </dev/null &
@@ -46,12 +36,13 @@ public final class PostgresServer implements AutoCloseable {
 
     private final Path folder;
     private final int port = FreePorts.one();
-    private final String password = UUID.randomUUID().toString();
+    private final String password;
     private final AtomicInteger databases = new AtomicInteger();
     private @Nullable Process shell;
 
-    private PostgresServer(Path folder) {
-        this.folder = folder;
+    private PostgresServer(String password) throws IOException {
+        this.folder = ServerPrograms.newFolder("kontor-postgres");
+        this.password = password;
     }
 
     /** Returns the server that all tests of this process share, and starts it on first use. */
@@ -66,7 +57,7 @@ public final class PostgresServer implements AutoCloseable {
     /** Creates and starts a separate server, for a test that stops it. */
     public static PostgresServer create() {
         try {
-            var server = new PostgresServer(Files.createTempDirectory("kontor-postgres"));
+            var server = new PostgresServer(UUID.randomUUID().toString());
             server.initialise();
             server.start();
             return server;
@@ -76,67 +67,66 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private void initialise() throws IOException {
-        var secret = Files.writeString(folder.resolve("password"), password);
-        for (var file : IS_ROOT ? List.of(folder, secret) : List.<Path>of()) {
-            Files.setOwner(
-                    file, file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(UNPRIVILEGED));
-        }
-        var command = command("initdb -D data -U " + USER + " -A scram-sha-256 --pwfile=password -E UTF8 --no-sync");
-        var initdb = builder(command).redirectOutput(log().toFile()).start();
-        if (initdb.onExit().join().exitValue() != 0) {
-            throw new IllegalStateException("initdb has failed:\n" + Files.readString(log()));
-        }
+        ServerPrograms.handOver(Files.writeString(folder.resolve("password"), password));
+        ServerPrograms.run(
+                folder, words("initdb -D data -U " + USER + " -A scram-sha-256 --pwfile=password -E UTF8 --no-sync"));
     }
 
     /** Starts the server on the data in its folder, and waits until it accepts connections. */
     public void start() throws IOException {
-        var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, "sh"));
-        command.addAll(command("postgres -D data -h 127.0.0.1 -p " + port + " -c unix_socket_directories="));
-        shell = builder(command).start();
-        long until = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (true) {
-            try {
-                connect("postgres").close();
-                return;
-            } catch (SQLException e) {
-                if (System.nanoTime() - until > 0) {
-                    throw new IllegalStateException("PostgreSQL did not start:\n" + Files.readString(log()), e);
-                }
-                LockSupport.parkNanos(PAUSE.toNanos());
+        shell = ServerPrograms.watched(
+                folder, WATCHED, words("postgres -D data -h 127.0.0.1 -p " + port + " -c unix_socket_directories="));
+        await("PostgreSQL did not start", "SELECT true");
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.split(" ", -1));
+    }
+
+    private void await(String failure, String query) throws IOException {
+        ServerPrograms.await(failure, folder, () -> {
+            try (var connection = connect("postgres");
+                    var statement = connection.createStatement();
+                    var row = statement.executeQuery(query)) {
+                return row.next() && row.getBoolean(1);
             }
+        });
+    }
+
+    /** Runs statements as the administrator. */
+    public void execute(String database, String sql) throws SQLException {
+        try (var connection = connect(database);
+                var statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 
-    private ProcessBuilder builder(List<String> command) {
-        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("LC_ALL", "C");
-        return builder;
+    /** Creates and starts a synchronous standby of this server. */
+    public PostgresServer standby() throws IOException, SQLException {
+        var standby = new PostgresServer(password);
+        standby.follow(this);
+        return standby;
     }
 
-    private static List<String> command(String line) {
-        var words = new ArrayList<>(List.of(line.split(" ", -1)));
-        words.set(0, programs().resolve(words.getFirst()).toString());
-        if (IS_ROOT) {
-            words.addAll(0, List.of("setpriv", "--reuid", UNPRIVILEGED, "--regid", "65534", "--clear-groups"));
-        }
-        return words;
+    /** Replaces the data of this server, which does not run, and starts it as the synchronous standby of another. */
+    public void follow(PostgresServer primary) throws IOException, SQLException {
+        var source = "postgres://" + USER + ":" + password + "@127.0.0.1:" + primary.port;
+        ServerPrograms.run(folder, words("rm -rf data"));
+        ServerPrograms.run(folder, words("pg_basebackup -D data -R -c fast --no-sync -d " + source));
+        start();
+        primary.requireStandbys("*");
+        primary.await("the standby did not catch up", "SELECT sync_state = 'sync' FROM pg_stat_replication");
     }
 
-    // Debian keeps the server's programs off the PATH, in a folder for each version.
-    private static Path programs() {
-        var versions = Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]);
-        var path = Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1);
-        return Stream.concat(
-                        Stream.of(path).map(Path::of),
-                        Stream.of(versions).map(one -> one.toPath().resolve("bin")))
-                .filter(one -> Files.isExecutable(one.resolve("initdb")))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("this test needs the server of PostgreSQL, and initdb is"
-                        + " neither on the PATH nor in /usr/lib/postgresql; ./kontor test installs it"));
+    /** Makes this standby the primary, without a standby of its own. */
+    public void promote() throws IOException, SQLException {
+        requireStandbys("");
+        await("the standby was not promoted", "SELECT pg_promote()");
     }
 
-    private Path log() {
-        return folder.resolve("server.log");
+    private void requireStandbys(String names) throws SQLException {
+        execute("postgres", "ALTER SYSTEM SET synchronous_standby_names = '" + names + "'");
+        execute("postgres", "SELECT pg_reload_conf()");
     }
 
     /** Returns the server's data directory. */
@@ -156,10 +146,7 @@ public final class PostgresServer implements AutoCloseable {
     /** Creates an empty database, and returns its name. */
     public String newDatabase() throws SQLException {
         var name = "test_" + databases.incrementAndGet();
-        try (var connection = connect("postgres");
-                var statement = connection.createStatement()) {
-            statement.execute("create database " + name);
-        }
+        execute("postgres", "create database " + name);
         return name;
     }
 
@@ -175,6 +162,14 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Ends the server as a crash would. It can be started again, and then recovers from its log. */
     public void kill() throws IOException {
+        end("keep\n");
+    }
+
+    /** Like {@link #kill}, with SIGKILL to each of the server's processes. */
+    public void killNine() throws IOException {
+        var watchdog = Objects.requireNonNull(shell, "the server does not run");
+        var processes = watchdog.descendants().toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
         end("keep\n");
     }
 
