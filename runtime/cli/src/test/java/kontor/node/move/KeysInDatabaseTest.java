@@ -107,6 +107,19 @@ final class KeysInDatabaseTest {
     }
 
     @Test
+    void aStoreOnPostgresTakesTheKeysIntoItsOwnSchema() throws Exception {
+        var embedded = conf("first", master(OLD));
+        var postgres =
+                conf("second", "kontor.store { kind = postgres, postgres.url = \"" + newUrl() + "\" }\n" + master(OLD));
+        adaStaysAndBobIsForgotten(embedded);
+
+        assertThat(succeeds("move", "--conf", embedded, "--to", postgres)).contains("person_keys* in schema kontor of");
+
+        hasOnlyAda(postgres);
+        assertThat(folder.resolve("second/data/personal-keys")).doesNotExist();
+    }
+
+    @Test
     void theMasterKeyIsChangedAndABackupIsRestoredIntoAnotherDatabase() throws Exception {
         var backup = "kontor.backup.to = \"" + folder.resolve("backup") + "\"\n";
         var settings = keysIn(newUrl()) + backup;

@@ -146,7 +146,8 @@ public sealed interface Shape {
             return required && evolution.fallback() == null;
         }
 
-        FieldShape with(Shape other, Evolution evolved) {
+        /** Returns a copy with another shape and evolution. */
+        public FieldShape with(Shape other, Evolution evolved) {
             return new FieldShape(name, other, required, indexed, secret, searchable, unique, least, evolved, form);
         }
 

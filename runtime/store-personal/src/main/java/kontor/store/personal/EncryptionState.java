@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
+import kontor.kernel.personal.Impersonal;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
@@ -67,6 +68,7 @@ final class EncryptionState {
             fields.refuseUnmarked();
         }
         store.adopt(StoredNouns.of(next));
+        store.showInReports(Impersonal.nounsOf(next));
         model = next;
         if (fields != null && ofNode) {
             fields.adopt(encrypting);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import kontor.kernel.archive.Archive;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
@@ -104,6 +105,11 @@ abstract class ForwardingStore implements JournalStore {
     @Override
     public Archive archive() {
         return JournalStore.super.archive();
+    }
+
+    @Override
+    public void showInReports(List<NounModel> nouns) {
+        inner.showInReports(nouns);
     }
 
     @Override

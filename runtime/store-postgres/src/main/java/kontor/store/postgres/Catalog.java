@@ -35,6 +35,10 @@ final class Catalog extends Nouns<NounTable> {
         this.mayChange = mayChange;
     }
 
+    boolean mayChange() {
+        return mayChange;
+    }
+
     /** Creates the tables, columns and indexes that these nouns lack, and switches to them. Blocks. */
     void migrate(Collection<NounModel> models) {
         use(models.isEmpty() ? List.of() : database.read(session -> migratePatiently(session, models)));

@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,11 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
     @Override
     public List<Diagnosis> examine(StoreSite site) {
         try (var database = new Database(settings, "doctor", 1)) {
-            return database.read(session -> new ServerChecks(session, settings).examine(site.shards()));
+            return database.read(session -> {
+                var checks = new ArrayList<>(new ServerChecks(session, settings).examine(site.shards()));
+                checks.add(ReportViews.examine(session, settings));
+                return checks;
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package kontor.store.postgres;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
@@ -19,12 +20,14 @@ final class PostgresStore extends NodeStore {
     private final Writer writer;
     private final Backend backend;
     private final Store forPeople;
+    private final ReportViews views;
 
     private PostgresStore(Catalog nouns, Reads reads, Figures figures, Writer writer, @Nullable Reads ofPeople) {
         this.nouns = nouns;
         this.reads = reads;
         this.figures = figures;
         this.writer = writer;
+        this.views = new ReportViews(reads.database(), nouns);
         var slowReads = ofPeople == null ? reads : ofPeople;
         this.backend = new Backend(
                 writer,
@@ -90,6 +93,13 @@ final class PostgresStore extends NodeStore {
     }
 
     @Override
+    public void showInReports(List<NounModel> shown) {
+        if (nouns.mayChange()) {
+            views.show(shown);
+        }
+    }
+
+    @Override
     public Store forPeople() {
         return forPeople;
     }
@@ -113,6 +123,7 @@ final class PostgresStore extends NodeStore {
     @Override
     public void close() {
         try (var _ = reads.database()) {
+            views.close();
             writer.close();
         }
     }

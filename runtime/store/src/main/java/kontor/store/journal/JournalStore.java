@@ -47,6 +47,12 @@ public interface JournalStore extends Store, AutoCloseable {
     }
 
     /**
+     * Offers the adopted nouns to reporting tools, if the store's database has such readers. The nouns have only the fields that those may
+     * see. Blocks, and is never refused.
+     */
+    default void showInReports(List<NounModel> nouns) {}
+
+    /**
      * Fills the columns that were added after an instant, in the rows that were written since: a node with the previous release may have
      * written those rows. Blocks. The store of a single node has no such rows.
      */

@@ -1,0 +1,175 @@
+package kontor.store.postgres;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.spi.Diagnosis;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the views for reports, in a schema of their own, in step with the nouns; see docs/reports.md. No failure here stops a release:
+ * a view that cannot be changed, as during a long report, is tried again until it can.
+ */
+final class ReportViews implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReportViews.class);
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final String CHECK = "reports";
+
+    private final Database database;
+    private final Catalog tables;
+    private final String schema;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("kontor-postgres-reports").factory());
+    private List<ReportView> wanted = List.of();
+    private boolean isRetrying;
+
+    ReportViews(Database database, Catalog tables) {
+        this.database = database;
+        this.tables = tables;
+        this.schema = schema(database.settings());
+    }
+
+    private static String schema(PostgresSettings settings) {
+        return settings.schema() + "_reports";
+    }
+
+    /** Shows these fields of the nouns in use. Blocks. */
+    synchronized void show(List<NounModel> nouns) {
+        // Entities come first, so that a noun RentalHistory gets its name before the history of Rental.
+        wanted = Stream.concat(
+                        nouns.stream().map(noun -> ReportView.ofEntities(tables.get(noun.name()), noun)),
+                        nouns.stream().map(noun -> ReportView.ofHistory(tables.get(noun.name()), noun)))
+                .toList();
+        var problems = attempt();
+        if (!problems.isEmpty()) {
+            LOG.warn(
+                    "{} the views for reports lag behind the release, and this is retried: {}",
+                    Code.REPORTS_OUTDATED,
+                    String.join("; ", problems));
+            retryLater();
+        }
+    }
+
+    private void retryLater() {
+        if (!isRetrying && !timer.isShutdown()) {
+            isRetrying = true;
+            var _ = timer.schedule(this::retry, RETRY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private synchronized void retry() {
+        isRetrying = false;
+        if (attempt().isEmpty()) {
+            LOG.info("the views for reports have caught up with the release");
+        } else {
+            retryLater();
+        }
+    }
+
+    /** Returns why views are still outdated. */
+    private List<String> attempt() {
+        try {
+            return database.read(session -> {
+                var missingRight = missingRight(session, database.settings());
+                if (missingRight != null) {
+                    return List.of(missingRight);
+                }
+                return outdated(session).isEmpty() ? List.of() : Database.transaction(session, this::update);
+            });
+        } catch (KontorException e) {
+            return List.of(e.toString());
+        }
+    }
+
+    /** Returns the statement that an administrator must run before the role can make views, or null if there is none. */
+    private static @Nullable String missingRight(Session session, PostgresSettings settings) throws SQLException {
+        var schema = schema(settings);
+        return session.first(
+                        """
+                        SELECT CASE WHEN to_regnamespace(?) IS NULL THEN 'CREATE SCHEMA ' || ? || ' AUTHORIZATION '
+                          ELSE 'GRANT USAGE, CREATE ON SCHEMA ' || ? || ' TO ' END || quote_ident(current_user)
+                        WHERE NOT coalesce(has_schema_privilege(to_regnamespace(?), 'CREATE'),
+                          has_database_privilege(current_database(), 'CREATE'))""", row -> "an administrator must run " + row.getString(1), schema, schema, schema, schema)
+                .orElse(null);
+    }
+
+    /** Returns the views to create or change, by name. That of a renamed noun also stays under its old name. */
+    private Map<String, ReportView> outdated(Session session) throws SQLException {
+        var present = session.query(
+                "SELECT relname, coalesce(obj_description(oid, 'pg_class'), '') FROM pg_class"
+                        + " WHERE relnamespace = to_regnamespace(?) ORDER BY oid",
+                row -> Map.entry(row.getString(1), row.getString(2)),
+                schema);
+        var outdated = new LinkedHashMap<String, ReportView>();
+        for (var view : wanted) {
+            var others = new HashSet<>(outdated.keySet());
+            var own = new HashSet<String>();
+            present.forEach(one -> (view.owns(one.getValue()) ? own : others).add(one.getKey()));
+            own.add(ReportView.claim(view.name(), others));
+            own.stream()
+                    .filter(name -> !present.contains(Map.entry(name, view.comment())))
+                    .forEach(name -> outdated.put(name, view));
+        }
+        return outdated;
+    }
+
+    private List<String> update(Session session) throws SQLException {
+        session.update("SET LOCAL lock_timeout = '5s'");
+        Tables.lock(session);
+        session.update("SET LOCAL lock_timeout = '200ms'");
+        if (session.first("SELECT WHERE to_regnamespace(?) IS NULL", _ -> true, schema)
+                .isPresent()) {
+            session.update("CREATE SCHEMA " + ViewChange.quoted(schema));
+        }
+        var problems = new ArrayList<String>();
+        for (var view : outdated(session).entrySet()) {
+            session.update("SAVEPOINT view");
+            try {
+                change(session, view.getKey(), view.getValue());
+                session.update("RELEASE view");
+            } catch (SQLException e) {
+                session.update("ROLLBACK TO view; RELEASE view");
+                problems.add(view.getKey() + (Failures.isLocked(e) ? " is being read" : ": " + e.getMessage()));
+            }
+        }
+        return problems;
+    }
+
+    private void change(Session session, String name, ReportView view) throws SQLException {
+        var relation = ViewChange.quoted(schema) + "." + ViewChange.quoted(name);
+        for (var column : new ViewChange(session, relation, view).apply()) {
+            LOG.warn(
+                    "{} a component has changed its type, and views that are built on {}.{} read its former column, \"{}\"; create them again",
+                    Code.REPORT_COLUMN_REPLACED,
+                    schema,
+                    name,
+                    column);
+        }
+    }
+
+    /** Says to {@code ./kontor doctor} where the views are, or why there are none. */
+    static Diagnosis examine(Session session, PostgresSettings settings) throws SQLException {
+        var missingRight = missingRight(session, settings);
+        return missingRight == null
+                ? Diagnosis.ok(CHECK, "the views are in the schema " + schema(settings))
+                : Diagnosis.note(CHECK, "the role cannot make the views for reports", missingRight);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}
