@@ -112,6 +112,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     /** Without its standby the server completes no commit, so it has the cut ones pending while the nodes look for their outcome. */
     @Test
     @Order(5)
+    @TakesMinutes
     void connectionsAreCutWhileTheirCommitsAreUnderWay() throws IOException {
         underLoad("pending", () -> outage(this::cutPendingCommits, CALM, standby::start));
     }
@@ -124,12 +125,14 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(6)
+    @TakesMinutes
     void theServerIsKilled() throws IOException {
         underLoad("server", () -> outage(primary::killNine, AWAY, primary::start));
     }
 
     @Test
     @Order(7)
+    @TakesMinutes
     void theSynchronousStandbyIsPromoted() throws Exception {
         underLoad("promoted", () -> outage(primary::killNine, 0, this::promote));
         standby.follow(primary);
