@@ -20,6 +20,12 @@ public final class ModelBodies {
     @Schema(name = "Event")
     public interface Event {}
 
+    /** The payload of the verb in the path. */
+    public interface Payload {}
+
+    /** The payload of the verb in the path, without the subject, which the path names too. */
+    public interface AboutEntity {}
+
     @Schema(name = NOUN + "New")
     public interface NewEntity {}
 

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import kontor.ingress.bodies.FileBodies;
+import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.ModelBodies.AboutEntity;
 import kontor.ingress.bodies.ModelBodies.CloudEvent;
 import kontor.ingress.bodies.ModelBodies.Event;
 import kontor.ingress.http.MediaType;
@@ -20,21 +23,26 @@ import kontor.kernel.access.Rights;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.VerbModel;
 
 /** Builds the OpenAPI 3.1 document: every route, with the business's own nouns and verbs. */
 final class OpenApi {
     private static final List<String> METHODS = List.of("get", "put", "post", "delete", "patch");
+    private static final String VERB = "{verb}";
     private static final String REST = "...}";
 
     private final Model model;
     private final boolean open;
     private final Rights rights;
+    private final ObjectNode schemas = Json.object();
+    private final VerbSchemas verbs;
 
     /** Describes only the calls that these rights allow. */
     OpenApi(Model model, boolean open, Rights rights) {
         this.rights = rights;
         this.model = model;
         this.open = open;
+        this.verbs = new VerbSchemas(model, schemas);
     }
 
     ObjectNode document(List<Route> routes) {
@@ -46,7 +54,12 @@ final class OpenApi {
         // Relative, because a node does not know the address at which a proxy serves it.
         document.putArray("servers").addObject().put("url", "/");
         var paths = document.putObject("paths");
+        schemas.setAll(new OpenApiSchemas(model, rights).all(routes));
         for (var route : routes) {
+            if (route.pattern().endsWith(VERB)) {
+                verbPaths(paths, route);
+                continue;
+            }
             for (var noun : nouns(route)) {
                 if (route.access().isMetBy(rights, noun)) {
                     path(paths, route, noun);
@@ -54,7 +67,7 @@ final class OpenApi {
             }
         }
         var components = document.putObject("components");
-        components.set("schemas", new OpenApiSchemas(model, rights).all(routes));
+        components.set("schemas", schemas);
         components
                 .putObject("securitySchemes")
                 .putObject("key")
@@ -73,6 +86,33 @@ final class OpenApi {
         return route.pattern().contains(NOUN)
                 ? BuiltIns.nouns(model).stream().map(NounModel::name).toList()
                 : List.of("");
+    }
+
+    // Likewise once per verb.
+    private void verbPaths(ObjectNode paths, Route route) {
+        for (var verb : BuiltIns.verbs(model)) {
+            if (OpenApiSchemas.maySend(rights, verb)) {
+                var path = route.pattern().replace(VERB, verb.name());
+                var operation = operation("post", path, route, "").put("summary", "Sends " + verb.name());
+                paths.putObject(path).set("post", typed(operation, Schemas.ref(verb.name()), verb));
+            }
+        }
+    }
+
+    private ObjectNode typed(ObjectNode operation, ObjectNode body, VerbModel verb) {
+        operation.withObject("/requestBody/content").putObject(Reply.JSON).set("schema", body);
+        operation.withObject("/responses/200/content").putObject(Reply.JSON).set("schema", verbs.done(verb));
+        var accepted = operation.withObject("/responses").putObject("202");
+        accepted.put("description", "Accepted; its runs may not be done")
+                .putObject("content")
+                .set(Reply.JSON, schema(Accepted.class, ""));
+        return operation;
+    }
+
+    /** Returns the verb of a route such as {@code /db/Task/{id}/complete}. */
+    private VerbModel verbOf(Route route) {
+        var parts = List.of(route.pattern().split("/", -1));
+        return Objects.requireNonNull(model.verb(parts.get(2) + "." + parts.getLast()));
     }
 
     private void path(ObjectNode paths, Route route, String noun) {
@@ -103,6 +143,10 @@ final class OpenApi {
             operation.set("requestBody", body(doc.body(), noun));
         }
         operation.set("responses", responses(doc, noun));
+        if (doc.body() == AboutEntity.class) {
+            var verb = verbOf(route);
+            return typed(operation, verbs.about(verb), verb);
+        }
         return operation;
     }
 

@@ -64,6 +64,10 @@ final class OpenApiSchemas {
     }
 
     private boolean maySend(VerbModel verb) {
+        return maySend(rights, verb);
+    }
+
+    static boolean maySend(Rights rights, VerbModel verb) {
         return verb.external() && rights.has(Permission.verb(WRITE, verb.name()));
     }
 

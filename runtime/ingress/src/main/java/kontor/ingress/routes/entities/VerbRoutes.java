@@ -5,22 +5,19 @@ import static kontor.kernel.access.Permission.Operation.WRITE;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.ingress.bodies.Bodies.AnyObject;
-import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.ModelBodies.AboutEntity;
 import kontor.ingress.http.Call;
-import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
+import kontor.ingress.routes.MessageReplies;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.VerbModel;
-import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.spi.Code;
 
 /** {@code POST /db/Task/{id}/complete} and the like: a verb of a noun, about one entity. */
@@ -63,7 +60,7 @@ public final class VerbRoutes {
         var doc = new Route.Doc(
                 "Sends " + verb.name() + " about one entity, and waits for the outcome",
                 List.of("Idempotency-Key", "Prefer", "traceparent"),
-                AnyObject.class,
+                AboutEntity.class,
                 200,
                 Done.class);
         return Route.of("POST", pattern, doc, call -> send(call, verb, subject))
@@ -78,13 +75,6 @@ public final class VerbRoutes {
         var inbound = context.inbound(
                 call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
         var message = new FileRights(context, call).admit(Admission.admit(context.model(), inbound), "");
-        return answer(context.submitter().submitAsPreferred(call, message));
-    }
-
-    private static Reply answer(Admitted admitted) {
-        if (admitted.answer() instanceof Outcome.Refused(var code, var detail)) {
-            return Problems.ofRefusedVerb(code, detail);
-        }
-        return admitted.done() ? Reply.json(200, Done.of(admitted)) : Reply.json(202, Accepted.of(admitted));
+        return MessageReplies.outcome(context.submitter().submitAsPreferred(call, message));
     }
 }

@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.MessageBodies.Done;
 import kontor.ingress.bodies.MessageBodies.MessageView;
 import kontor.ingress.bodies.MessageBodies.Messages;
 import kontor.ingress.bodies.ModelBodies.Event;
+import kontor.ingress.bodies.ModelBodies.Payload;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.http.Reply;
@@ -19,19 +21,21 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
+import kontor.ingress.routes.MessageReplies;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.message.SameContent;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
-/** {@code /events}: accepts messages, and reads the message log. */
+/** {@code /events} and {@code /verbs}: accepts messages, and reads the message log. */
 public final class EventsRoutes {
     static final HeaderName PREFERENCE_APPLIED = HeaderNames.create("Preference-Applied");
 
@@ -57,6 +61,17 @@ public final class EventsRoutes {
                                         202,
                                         Accepted.class),
                                 this::post)
+                        .needs(RequiredAccess.SEND_SOME_VERB),
+                Route.of(
+                                "POST",
+                                "/verbs/{verb}",
+                                new Route.Doc(
+                                        "Sends a verb; waits for the reply of a command",
+                                        List.of("Idempotency-Key", "Prefer", "traceparent"),
+                                        Payload.class,
+                                        202,
+                                        Accepted.class),
+                                this::postVerb)
                         .needs(RequiredAccess.SEND_SOME_VERB),
                 Route.get(
                                 "/events",
@@ -90,6 +105,23 @@ public final class EventsRoutes {
         return wait == null ? reply : reply.with(PREFERENCE_APPLIED, "wait=" + wait.toSeconds());
     }
 
+    private Reply postVerb(Call call) {
+        var name = call.variable("verb");
+        var inbound = context.inbound(call, "/http/" + name, name, call.json(context.maxBodyBytes()));
+        SenderPermissions.checkVerb(call, inbound);
+        var message = admitPermitted(call, inbound);
+        var verb = context.model().verb(message.type());
+        var usual = verb != null && verb.kind() == VerbModel.Kind.COMMAND ? Prefer.MAX_WAIT : Duration.ZERO;
+        var wait = Objects.requireNonNullElse(Prefer.waitTime(call.headers()), usual);
+        var admitted = SenderPermissions.redact(
+                call,
+                context.store(),
+                message,
+                context.submitter().submit(message, wait, call.idempotencyKey() == null));
+        var reply = wait.isZero() ? Reply.json(202, Accepted.of(admitted)) : MessageReplies.outcome(admitted);
+        return reply.with(Call.TRACEPARENT, admitted.traceparent());
+    }
+
     private Reply single(Call call, Message message, Duration wait, boolean fresh) {
         var admitted = SenderPermissions.redact(
                 call, context.store(), message, context.submitter().submit(message, wait, fresh));
@@ -101,6 +133,10 @@ public final class EventsRoutes {
 
     private Message admit(Call call, Inbound inbound) {
         SenderPermissions.check(call, inbound);
+        return admitPermitted(call, inbound);
+    }
+
+    private Message admitPermitted(Call call, Inbound inbound) {
         var message = Admission.admit(
                 context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
         return new FileRights(context, call).admit(message, inbound.pointer());

@@ -13,7 +13,7 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Gateway.RunView;
 import kontor.kernel.port.Queries;
 
-/** The permission checks on messages that are posted to {@code /events}. */
+/** The permission checks on messages that are posted to {@code /events} and {@code /verbs}. */
 final class SenderPermissions {
     /** These sources hold other callers' idempotency keys and providers' ids, which a sender could otherwise use up. */
     private static final Pattern RESERVED = Pattern.compile("/events/.*|/(http|api|webhooks|runs|db|schedules)(/.*)?");
@@ -22,16 +22,22 @@ final class SenderPermissions {
 
     /** Refuses (KON-1650) a message that the caller may not send. */
     static void check(Call call, Inbound inbound) {
-        if (call.rights().has(Permission.ADMINISTER)) {
-            return;
-        }
-        call.require(Permission.verb(WRITE, inbound.type()));
+        checkVerb(call, inbound);
         var source = inbound.source();
-        if (!source.equals(Message.EVENTS)
+        if (!call.rights().has(Permission.ADMINISTER)
+                && !source.equals(Message.EVENTS)
                 && RESERVED.matcher(source).matches()
                 && !source.equals(Call.sourceOf(Message.EVENTS, call.by()))) {
             throw call.forbidden("administer for the source " + source + ", which is not its own");
         }
+    }
+
+    /** Like {@link #check}, for a message whose source the node has chosen. */
+    static void checkVerb(Call call, Inbound inbound) {
+        if (call.rights().has(Permission.ADMINISTER)) {
+            return;
+        }
+        call.require(Permission.verb(WRITE, inbound.type()));
         // An email to an audience reads the rows of a noun, and copies them into deliveries.
         if (inbound.type().equals("Email.send") && inbound.data().hasNonNull("audience")) {
             call.require(
