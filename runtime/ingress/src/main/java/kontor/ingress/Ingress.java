@@ -53,6 +53,7 @@ import kontor.ingress.routes.operations.ReleaseRoutes;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
 import kontor.ingress.routes.operations.SignInRoutes;
+import kontor.ingress.routes.tables.TableRoutes;
 import kontor.ingress.server.ActiveRequests;
 import kontor.ingress.server.IoWatchdog;
 import kontor.ingress.server.RequestGuard;
@@ -275,6 +276,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new DbRoutes(context, versions).routes());
         routes.addAll(writes.routes());
         routes.addAll(new ImportRoutes(context).routes());
+        routes.addAll(new TableRoutes(context).routes());
         routes.addAll(new HistoryRoutes(context, versions).routes());
         routes.addAll(new VerifyRoutes(context).routes());
         routes.addAll(new VerbRoutes(context).routes());

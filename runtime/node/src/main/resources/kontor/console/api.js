@@ -55,21 +55,21 @@ async function answer(response, read = parse) {
 // Relative to the page: a proxy may serve the node under a path prefix.
 const address = (path) => path.replace(/^\//, "");
 
+function located(path, query) {
+  const search = new URLSearchParams(Object.entries(query).filter(([, value]) => value !== undefined && value !== null && value !== "")).toString();
+  return address(search ? `${path}?${search}` : path);
+}
+
 /**
  * GET path with query parameters; empty ones are left out. Times out, because a connection may drop silently.
  * Bypasses the browser's cache, which makes one tab wait for another tab's response. Numbers keep their digits;
  * pass JSON.parse as `read` to get plain numbers for arithmetic.
  */
 export async function get(path, query = {}, signal, read = parse) {
-  const parameters = new URLSearchParams();
-  for (const [name, value] of Object.entries(query)) {
-    if (value !== undefined && value !== null && value !== "") parameters.set(name, value);
-  }
-  const search = parameters.toString();
   const late = AbortSignal.timeout(TIMEOUT);
   try {
     return await answer(
-      await fetch(address(search ? `${path}?${search}` : path), {
+      await fetch(located(path, query), {
         headers: headers(),
         cache: "no-store",
         signal: signal ? AbortSignal.any([signal, late]) : late,
@@ -81,15 +81,32 @@ export async function get(path, query = {}, signal, read = parse) {
   }
 }
 
+async function send(method, path, body, more) {
+  return answer(await fetch(address(path), { method, headers: headers({ "Content-Type": "application/json", ...more }), body: json(body) }));
+}
+
 /** POST a JSON body, with optional extra headers. */
-export async function post(path, body = {}, more = {}) {
-  return answer(
-    await fetch(address(path), {
-      method: "POST",
-      headers: headers({ "Content-Type": "application/json", ...more }),
-      body: json(body),
-    }),
-  );
+export const post = (path, body = {}, more = {}) => send("POST", path, body, more);
+
+export const patch = (path, body, more) => send("PATCH", path, body, more);
+
+/** Stores a file that the user has chosen. */
+export async function upload(file, signal) {
+  const type = { "Content-Type": file.type || "application/octet-stream" };
+  return answer(await fetch(located("/files", { name: file.name }), { method: "POST", headers: headers(type), body: file, signal }));
+}
+
+/** GET a body that is no JSON, as a blob. */
+export async function bytes(path, query = {}, signal) {
+  const response = await fetch(located(path, query), { headers: headers(), cache: "no-store", signal });
+  return response.ok ? response.blob() : answer(response);
+}
+
+/** Saves a blob among the browser's downloads. Its type is dropped, so that the browser never opens it as a page. */
+export function save(blob, name) {
+  const href = URL.createObjectURL(blob.slice(0, blob.size, "application/octet-stream"));
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), TIMEOUT);
 }
 
 export async function remove(path) {

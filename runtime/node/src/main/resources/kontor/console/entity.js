@@ -2,8 +2,11 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
 import { encode, get, post } from "./api.js";
-import { Action, Failure, Json, Page, Time, h, useLoad } from "./ui.js";
+import { Action, Failure, Json, Page, Time, h, link, short, useLoad } from "./ui.js";
 import { isNumber, text } from "./exact.js";
+import { Editor } from "./editor.js";
+import { nameOf, referred, useLayout, useNames } from "./layout.js";
+import { Value } from "./values.js";
 import { Cause } from "./events.js";
 
 const PAGE = 200;
@@ -61,7 +64,9 @@ export function Entity({ noun, id }) {
   const path = `/db/${encode(noun)}/id/${encode(id)}`;
   const [version, setVersion] = useState(null);
   const [replayed, setReplayed] = useState(null);
-  const { data: now, error } = useLoad((signal) => get(path, {}, signal).catch(gone), [path], EVERY);
+  const [editing, setEditing] = useState(null);
+  const { data: layout } = useLayout(noun);
+  const { data: now, error, reload } = useLoad((signal) => get(path, {}, signal).catch(gone), [path], EVERY);
   const { events, error: lost, first, earlier } = useHistory(path, now?.version || 0);
   const last = events.length ? events[events.length - 1].version : 0;
   const at = version ?? last;
@@ -78,9 +83,18 @@ export function Entity({ noun, id }) {
     addEventListener("keydown", move);
     return () => removeEventListener("keydown", move);
   }, [at, first, last]);
+  const saved = () => {
+    setEditing(null);
+    setVersion(null);
+    reload();
+  };
+  const edit = layout?.mayChange && now?.state ? h(Action, { label: "Edit", kind: "primary", run: async () => setEditing(await get(path)) }) : null;
+  const name = now?.state ? nameOf(now.state) : "";
   return h(
     Page,
-    { title: `${noun} ${id}`, actions: [h(Action, { label: "Replay", title: "Fold the history through today's code and compare", run: async () => setReplayed(await post(`${path}/replay`)) })] },
+    { title: `${noun} ${id}`, actions: [edit, h(Action, { label: "Replay", title: "Fold the history through today's code and compare", run: async () => setReplayed(await post(`${path}/replay`)) })] },
+    h("p", { class: "faint trail" }, h("a", { href: link.noun(noun) }, `← ${noun}`), name ? ` · ${short(name, 120)}` : ""),
+    editing ? h(Editor, { noun, layout, row: editing, onSaved: saved, onClose: () => setEditing(null) }) : null,
     h(Failure, { error: error || lost || unread }),
     now && !now.state ? h("p", { class: "failure" }, now.detail) : null,
     replayed ? h("p", { class: replayed.matches ? "note" : "failure", role: "status" }, replayed.matches ? `Replayed ${replayed.events} events: matches.` : `Replayed ${replayed.events} events: differs.`, replayed.matches ? null : h(Json, { value: replayed.diff })) : null,
@@ -100,7 +114,7 @@ export function Entity({ noun, id }) {
         "div",
         null,
         h("h2", null, at === last ? "State now" : `State at version ${at}`),
-        then?.state ? h(Fields, { state: then.state, before: event && event.version > 1 ? before?.state : null }) : h("p", { class: "faint" }, then?.detail || "No state."),
+        then?.state ? h(Fields, { layout, state: then.state, before: event && event.version > 1 ? before?.state : null }) : h("p", { class: "faint" }, then?.detail || "No state."),
       ),
       h(
         "div",
@@ -114,13 +128,15 @@ export function Entity({ noun, id }) {
 }
 
 /** The fields, with the previous values of those that this version changed. */
-function Fields({ state, before }) {
+function Fields({ layout, state, before }) {
+  const names = useNames(referred(layout, [state, before]));
+  const shown = (name, value, brief) => h(Value, { value, schema: layout?.schema.properties[name], path: name, layout, names, brief });
   const same = (name) => text(state[name]) === text(before[name]);
   const field = ([name, value]) => {
     const changed = before && !same(name);
     return [
       h("dt", { key: `${name}-t` }, name),
-      h("dd", { key: name, class: changed ? "changed" : "" }, show(value), changed ? h("span", { class: "faint" }, " was ", show(before[name] ?? null)) : null),
+      h("dd", { key: name, class: changed ? "changed" : "" }, shown(name, value), changed ? h("span", { class: "faint" }, " was ", shown(name, before[name], true)) : null),
     ];
   };
   return h("dl", { class: "facts card", "aria-live": "polite" }, Object.entries(state).map(field));
@@ -140,6 +156,6 @@ function HistoryEntry({ event, now, onChoose }) {
     " ",
     h(Time, { at: event.time }),
     h("div", null, "because of ", h(Cause, { cause: event.cause ? { ...event.cause, by: event.by || event.cause.by } : null })),
-    changed.length ? h("div", { class: "faint" }, changed.slice(0, 8).map(([name, value]) => h("div", { key: name }, `${name}: `, show(value)))) : null,
+    changed.length ? h("div", { class: "faint" }, changed.slice(0, 8).map(([name, value]) => h("div", { key: name }, `${name}: `, show(value))), changed.length > 8 ? `and ${changed.length - 8} more` : null) : null,
   );
 }

@@ -3,7 +3,6 @@
 const MARK = `number ${Math.random()} `;
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 const MARKED = new RegExp(`"${MARK}([^"]*)"`, "g");
-const NUMBER = /^([+-]?)(?=\.?\d)0*(\d*)(?:\.(\d*))?((?:[eE][+-]?\d{1,3})?)$/;
 
 /** A number as it was written: the input 29.90 is shown, sent and stored as 29.90. */
 export class Exact {
@@ -36,12 +35,4 @@ export function parse(text) {
 /** A value as JSON. */
 export function text(value, indent) {
   return JSON.stringify(value, null, indent)?.replace(MARKED, "$1");
-}
-
-/** Parses input as a number, with a decimal point and never a comma. Anything else stays text, so that the node's refusal names the field. */
-export function typed(input) {
-  const found = NUMBER.exec(input.trim());
-  if (!found) return input;
-  const [, sign, whole, decimals, exponent] = found;
-  return new Exact(input, (sign === "-" ? "-" : "") + (whole || "0") + (decimals ? `.${decimals}` : "") + exponent);
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from "./lib/hooks.js";
 import uPlot from "./lib/uplot.js";
+import { grouped } from "./entered.js";
 import { h } from "./ui.js";
 
 const style = getComputedStyle(document.documentElement);
@@ -18,6 +19,47 @@ function probe(name) {
   return color || style.color;
 }
 
+const wideEnough = (_, labels) => Math.max(66, 20 + 7.5 * Math.max(0, ...(labels ?? []).map((label) => label.length)));
+
+function axisStyle() {
+  const grid = probe("--line");
+  return { stroke: ink(), grid: { stroke: grid, width: 1 }, ticks: { stroke: grid } };
+}
+
+/** Keeps a plot as wide as its box; returns the function that removes it. */
+function fitted(plot, box) {
+  const resize = new ResizeObserver(() => plot.setSize({ width: Math.max(box.clientWidth, 200), height: plot.height }));
+  resize.observe(box);
+  return () => {
+    resize.disconnect();
+    plot.destroy();
+  };
+}
+
+/** A bar for each label. The values may be exact numbers; the legend shows all their digits. */
+export function Bars({ title, labels, values }) {
+  const box = useRef(null);
+  useEffect(() => {
+    const [axis, color] = [axisStyle(), probe("--accent")];
+    const options = {
+      width: Math.max(box.current.clientWidth, 200),
+      height: 190,
+      cursor: { y: false, points: { show: false }, drag: { x: false } },
+      scales: { x: { time: false, range: () => [-0.6, labels.length - 0.4] }, y: { range: (_, low, high) => [Math.min(0, low * 1.1), Math.max(0, high * 1.1) || (low < 0 ? 0 : 1)] } },
+      axes: [
+        { ...axis, grid: { show: false }, size: 30, space: 80, incrs: [1, 2, 3, 6, 12, 24, 60, 120, 360, 1200, 6000], values: (_, ticks) => ticks.map((i) => labels[i] ?? "") },
+        { ...axis, size: wideEnough, values: (_, ticks) => ticks.map(grouped) },
+      ],
+      series: [
+        { label: "period", value: (_, i) => labels[i] ?? "–" },
+        { label: "total", fill: color, width: 0, points: { show: false }, paths: uPlot.paths.bars({ size: [0.7, 60] }), value: (_, __, ___, i) => grouped(values[i] ?? "–") },
+      ],
+    };
+    return fitted(new uPlot(options, [labels.map((_, i) => i), values.map((value) => Number(String(value)))], box.current), box.current);
+  }, [labels, values]);
+  return h("figure", { class: "card", style: "margin:0" }, h("figcaption", null, title), h("div", { class: "plot", ref: box, role: "img", "aria-label": title }));
+}
+
 /** A plot of one or more series over the same times (seconds). series: [{label, values, unit}]. */
 export function Plot({ title, times, series, unit = "" }) {
   const box = useRef(null);
@@ -25,9 +67,8 @@ export function Plot({ title, times, series, unit = "" }) {
   const shape = series.map((one) => one.label).join("|");
 
   useEffect(() => {
-    const [grid, tone] = [probe("--line"), ink()];
     const clock = (time) => new Date(time * 1000).toTimeString().slice(0, 5);
-    const axis = { stroke: tone, grid: { stroke: grid, width: 1 }, ticks: { stroke: grid } };
+    const axis = axisStyle();
     const paint = colors();
     plot.current = new uPlot(
       {
@@ -36,7 +77,7 @@ export function Plot({ title, times, series, unit = "" }) {
         cursor: { y: false },
         legend: { live: false },
         scales: { y: { range: (_, low, high) => [Math.min(0, low || 0), high > 0 ? high * 1.1 : 1] } },
-        axes: [{ ...axis, size: 30, space: 60, incrs: [60, 300, 600, 900], values: (_, ticks) => ticks.map(clock) }, { ...axis, size: 66, values: (_, ticks) => ticks.map((tick) => (unit ? `${tick} ${unit}` : String(tick))) }],
+        axes: [{ ...axis, size: 30, space: 60, incrs: [60, 300, 600, 900], values: (_, ticks) => ticks.map(clock) }, { ...axis, size: wideEnough, values: (_, ticks) => ticks.map((tick) => (unit ? `${tick} ${unit}` : String(tick))) }],
         series: [
           { value: "{HH}:{mm}:{ss}" },
           ...series.map((one, i) => ({
@@ -51,18 +92,14 @@ export function Plot({ title, times, series, unit = "" }) {
       [times, ...series.map((one) => one.values)],
       box.current,
     );
-    const resize = new ResizeObserver(() => plot.current.setSize({ width: Math.max(box.current.clientWidth, 200), height: 150 }));
-    resize.observe(box.current);
-    return () => {
-      resize.disconnect();
-      plot.current.destroy();
-    };
+    return fitted(plot.current, box.current);
   }, [shape, unit]);
 
   useEffect(() => {
     if (plot.current) plot.current.setData([times, ...series.map((one) => one.values)]);
   }, [times]);
 
-  const last = series.map((one) => `${one.label} ${Math.round((one.values[one.values.length - 1] || 0) * 100) / 100} ${unit}`.trim()).join(", ");
-  return h("figure", { class: "card", style: "margin:0" }, h("figcaption", null, title, h("span", { class: "faint" }, ` · now ${last}`)), h("div", { class: "plot", ref: box, role: "img", "aria-label": `${title}: now ${last}` }));
+  const read = series.filter((one) => one.values.length);
+  const last = read.length ? `now ${read.map((one) => `${one.label} ${Math.round((one.values.at(-1) || 0) * 100) / 100} ${unit}`.trim()).join(", ")}` : "no reading yet";
+  return h("figure", { class: "card", style: "margin:0" }, h("figcaption", null, title, h("span", { class: "faint" }, ` · ${last}`)), h("div", { class: "plot", ref: box, role: "img", "aria-label": `${title}: ${last}` }));
 }

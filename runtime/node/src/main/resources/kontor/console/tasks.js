@@ -35,7 +35,7 @@ function Task({ row, reload }) {
     "article",
     { class: "card", style: "margin-bottom:.8rem" },
     h("h2", { style: "margin-top:0" }, task.title, " ", h(State, { state: task.state })),
-    h("p", { class: "faint" }, task.kind, task.about ? [" · about ", h("a", { href: link.entity(noun, id.join("/")) }, task.about)] : null, task.assignee ? ` · for ${task.assignee}` : "", " · asked ", h(Time, { at: row.createdAt }), task.due ? [" · by ", h(Time, { at: task.due })] : null),
+    h("p", { class: "faint" }, task.kind, task.about ? [" · about ", h("a", { href: link.entity(noun, id.join("/")) }, task.about)] : null, task.assignee ? ` · for ${task.assignee}` : "", " · asked ", h(Time, { at: row.createdAt }), task.due ? [" · due ", h(Time, { at: task.due })] : null),
     task.data ? h(Json, { value: task.data }) : null,
     task.state === "open"
       ? h(

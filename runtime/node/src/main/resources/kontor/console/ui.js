@@ -3,7 +3,8 @@
 import { h } from "./lib/preact.js";
 import { useCallback, useEffect, useRef, useState } from "./lib/hooks.js";
 import { encode } from "./api.js";
-import { isNumber, text } from "./exact.js";
+import { local } from "./entered.js";
+import { text } from "./exact.js";
 import { whileShown } from "./shown.js";
 
 export { h };
@@ -82,6 +83,14 @@ export function Page({ title, actions, children }) {
   );
 }
 
+/** A modal dialog, open while it is rendered. `mayClose` can keep it open when Escape is pressed. */
+export function Dialog({ title, onClose, mayClose = () => true, children }) {
+  const box = useRef(null);
+  useEffect(() => box.current.showModal(), []);
+  const onCancel = (e) => e.target === box.current && !mayClose() && e.preventDefault();
+  return h("dialog", { ref: box, class: "sheet", "aria-label": title, onClose, onCancel }, h("h1", null, title), children);
+}
+
 export function State({ state }) {
   return h("span", { class: `state ${state}` }, state);
 }
@@ -113,7 +122,7 @@ export function Time({ at }) {
   // Browsers cannot parse a zone name after the offset.
   const date = new Date(at.replace(/\[.*/, ""));
   const away = date - Date.now();
-  const shown = Math.abs(away) < 86400000 * 2 ? (away > 0 ? `in ${span(away)}` : `${span(-away, 1)} ago`) : at.slice(0, 16).replace("T", " ");
+  const shown = Math.abs(away) < 86400000 * 2 ? (away > 0 ? `in ${span(away)}` : `${span(-away, 1)} ago`) : local(at).slice(0, 16).replace("T", " ");
   return h("time", { dateTime: at, title: at }, shown);
 }
 
@@ -130,17 +139,6 @@ export const link = {
 
 export function short(text, length = 28) {
   return text.length > length ? `${text.slice(0, length - 1)}…` : text;
-}
-
-/** A value as a cell of a table. */
-export function Cell({ value }) {
-  if (value === null || value === undefined) return h("span", { class: "faint" }, "–");
-  if (typeof value === "boolean") return value ? "yes" : "no";
-  if (isNumber(value)) return h("span", { class: "number" }, String(value));
-  if (typeof value === "string") {
-    return /^\d{4}-\d\d-\d\dT/.test(value) ? h(Time, { at: value }) : h("span", { class: "cell", title: value }, short(value, 120));
-  }
-  return h("code", { class: "cell", title: text(value) }, short(text(value), 120));
 }
 
 export function Json({ value }) {
@@ -226,7 +224,7 @@ export function Action({ label, title, run, kind = "", ask }) {
   return h(
     "span",
     { class: "action" },
-    h("button", { class: kind, disabled: state.busy, title, onClick: click }, state.busy ? "…" : label),
+    h("button", { type: "button", class: kind, disabled: state.busy, title, onClick: click }, state.busy ? "…" : label),
     h(Failure, { error: state.error }),
   );
 }

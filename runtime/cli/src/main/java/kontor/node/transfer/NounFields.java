@@ -21,7 +21,7 @@ public final class NounFields {
     private final List<Field> all = new ArrayList<>();
     private final Set<String> unique = new HashSet<>();
 
-    private NounFields(String noun, Shape.Struct shape) {
+    NounFields(String noun, Shape.Struct shape) {
         this.noun = noun;
         collect(List.of(), shape);
     }

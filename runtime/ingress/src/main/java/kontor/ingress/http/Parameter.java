@@ -13,6 +13,12 @@ public record Parameter(String in, String schema, String description) {
     private static final Map<String, Parameter> KNOWN = Map.ofEntries(
             Map.entry("where", new Parameter("query", "string", "A condition as JSON: {\"status\":\"trial\"}")),
             Map.entry("sort", new Parameter("query", "string", "Fields, comma-separated, each with - for descending")),
+            Map.entry("columns", new Parameter("query", "string", "Fields, comma-separated; all by default")),
+            Map.entry("sum", new Parameter("query", "string", "The numeric field to add up")),
+            Map.entry("by", new Parameter("query", "string", "The field whose values are the groups")),
+            Map.entry("over", new Parameter("query", "string", "The field whose dates decide the periods")),
+            Map.entry("per", new Parameter("query", "string", "day, week, month (the default), quarter or year")),
+            Map.entry("zone", new Parameter("query", "string", "The time zone of the periods; UTC by default")),
             Map.entry("limit", new Parameter("query", "integer", "Items per page: 1 to 1000, 100 by default")),
             Map.entry("cursor", new Parameter("query", "string", "The cursor of the previous page")),
             Map.entry("type", new Parameter("query", "string", "Only messages of this type")),

@@ -319,8 +319,10 @@ public final class RequestHandler implements Filter {
     }
 
     private void writeStreamed(OutputStream to, Reply.Writer writer) {
-        try (var out = to) {
-            writer.write(watchdog.watched(out));
+        try {
+            writer.write(watchdog.watched(to));
+            // Not after a failure: closing ends the response in order, and the client would take it for whole.
+            to.close();
         } catch (IOException | UncheckedIOException e) {
             // The client is gone, so no error can be sent.
             throw new CloseConnectionException("the connection ended while a response was streamed", e);

@@ -67,6 +67,10 @@ final class Console implements AutoCloseable {
         return browser.open(url, new NewContextOptions());
     }
 
+    Window open(String url, NewContextOptions options) {
+        return browser.open(url, options);
+    }
+
     Window open(NewContextOptions options) {
         return browser.open(node.url(), options);
     }

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +68,7 @@ class ConsoleNumbersTest {
     }
 
     @Test
-    void aFilterWithADecimalCommaIsRefusedByName() {
+    void aFractionInTheFilterOfAWholeNumberIsRefused() {
         try (var window = console.open()) {
             var page = window.go("db/Account");
             filter(page, "credits", "29,90");
@@ -83,12 +85,28 @@ class ConsoleNumbersTest {
                             "async (json) => { const { parse, text } = await import('/console/exact.js'); return text(parse(json)); }",
                             json))
                     .isEqualTo(json);
-            var typed = Map.of("29.", "29", ".5", "0.5", "007", "7", " +5 ", "5", "29,90", "\"29,90\"", "", "\"\"");
-            assertThat(page.evaluate(
-                            "async (all) => { const { text, typed } = await import('/console/exact.js');"
-                                    + " return Object.fromEntries(all.map((one) => [one, text(typed(one))])); }",
-                            typed.keySet().stream().toList()))
-                    .isEqualTo(typed);
+        }
+    }
+
+    @Test
+    void numbersAreReadAsPeopleTypeThemOrNotAtAll() {
+        var table = """
+                29.|29  .5|0.5  007|7  +5|5  29,90|29.90  0,125|0.125  1234,567|1234.567  −5,5|-5.5  5.-|5
+                1.234,50|1234.50  1,234.50|1234.50  1’234.50|1234.50  1\u202f234,50|1234.50  1.234.567|1234567
+                12,34,567.5|1234567.5  9.007.199.254.740.993,10|9007199254740993.10
+                1.234|1234 or 1.234  -12,500|-12500 or -12.500
+                1,23,4|?  1.23.456|?  1,234,56|?  12 34|?  1.234,567.8|?  €5|?  5%|?  1e3|?  --5|?  -|?  ,|?  (5)|?""";
+        var expected = Stream.of(table.split("  |\n"))
+                .map(pair -> pair.split("\\|", -1))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        try (var window = console.open()) {
+            assertThat(window.go("").evaluate("""
+                            async (all) => {
+                              const { number } = await import('/console/entered.js');
+                              const meaning = (read) => read.json ?? (read.choices.map(([, one]) => one.json).join(' or ') || '?');
+                              return Object.fromEntries(all.map((one) => [one, meaning(number(one))]));
+                            }""", List.copyOf(expected.keySet())))
+                    .isEqualTo(expected);
         }
     }
 

@@ -54,6 +54,11 @@ public final class Screenshots {
         take("nouns", "db", Screenshots::rows);
         take("entities", "db/Delivery?sort=-createdAt", Screenshots::rows);
         take("entity", "db/Account/ada@example.com", page -> page.waitForSelector(".timeline li"));
+        take("edit", "db/Account/ada@example.com", page -> {
+            Find.button(page, "Edit").click();
+            page.waitForSelector("dialog input");
+        });
+        take("sums", "db/Order?view=sums", page -> page.waitForSelector("figure canvas"));
         take("deliveries", "deliveries", page -> {
             rows(page);
             page.locator("tbody button", new Page.LocatorOptions().setHasText("@"))

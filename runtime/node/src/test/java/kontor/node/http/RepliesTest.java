@@ -127,6 +127,11 @@ class RepliesTest {
                 .isTrue();
         assertThat(post("/events", "{'type':'Customer.signup','data':{}}").path("errors"))
                 .isNotEmpty();
+        assertThat(post("/verbs/Invoice.create", "{'account':'ada','amount':9.50}")
+                        .at("/result/status")
+                        .asText())
+                .isEqualTo("open");
+        post("/verbs/Customer.signup", "{'id':'kim','email':'kim@example.com'}");
         get("/events/{id=ada}");
         get("/events");
     }
@@ -142,6 +147,8 @@ class RepliesTest {
         post("/db/Account/{id=ada}/replay", "");
         var reads = "/db /db/Account /db/Account/count /db/Account/{id=ada} /db/Account/{id=ada}/history";
         Stream.of(reads.split(" ")).forEach(RepliesTest::get);
+        get("/layouts/Account");
+        get("/sums/Account?sum=credits&by=status&over=createdAt");
         root.post("/db/Product", "{'id':'tea','name':'Tea','price':2.50,'inventory':1}");
         Caller.await(() ->
                 !root.post("/db/Product/search", "{'text':'drink'}").each("id").isEmpty());

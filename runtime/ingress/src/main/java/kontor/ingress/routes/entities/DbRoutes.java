@@ -129,7 +129,7 @@ public final class DbRoutes {
     }
 
     /** Parses the parameter {@code where}; without it, every row matches. */
-    static Filter where(Call call, NounModel noun) {
+    public static Filter where(Call call, NounModel noun) {
         var where = call.query().json("where");
         return where == null ? Filter.EVERY : Filters.parse(where, noun);
     }

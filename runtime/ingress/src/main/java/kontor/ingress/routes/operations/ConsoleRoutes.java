@@ -39,7 +39,7 @@ public final class ConsoleRoutes {
 
     /** Allows no other origin and no inline script. Inline styles are allowed, because emails have their own. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
-            + " img-src 'self' data:; connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none';"
+            + " img-src 'self' data: blob:; connect-src 'self'; frame-src 'self' blob:; object-src blob:; base-uri 'none'; form-action 'none';"
             + " frame-ancestors 'none'";
 
     private static final List<Map.Entry<HeaderName, String>> HEADERS = List.of(

@@ -1,0 +1,190 @@
+package kontor.ingress.routes.tables;
+
+import static kontor.kernel.access.Permission.Operation.READ;
+import static kontor.kernel.access.Permission.Operation.WRITE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.helidon.http.HeaderNames;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import kontor.ingress.WorkbookWriter;
+import kontor.ingress.bodies.Schema;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.QueryString;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.RequiredAccess;
+import kontor.ingress.http.Route;
+import kontor.ingress.http.UrlPaths;
+import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.entities.DbRoutes;
+import kontor.kernel.access.Permission;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.JsonSchema;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all matching rows of a noun, as sums or as a workbook, and describes a noun for tables and forms. */
+public final class TableRoutes {
+    private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    private final ApiContext context;
+
+    @Schema(name = "Layout", required = true)
+    record Layout(
+            @Schema("The JSON Schema of the noun's record") ObjectNode schema,
+
+            @Schema("By dotted field, the noun that it refers to, if the caller may read that")
+            Map<String, String> references,
+
+            boolean mayCreate,
+            boolean mayChange) {}
+
+    public TableRoutes(ApiContext context) {
+        this.context = context;
+    }
+
+    public List<Route> routes() {
+        var routes = new ArrayList<Route>();
+        routes.add(Route.get("/layouts/{noun}", "A noun's fields and references", Layout.class, this::layout));
+        var sums = new Route.Doc(
+                "Counts and sums of the matching rows, by currency",
+                List.of("where", "sum", "by", "over", "per", "zone"),
+                null,
+                200,
+                Sums.Result.class);
+        routes.add(Route.of("GET", "/sums/{noun}", sums, this::sums));
+        var workbook = new Route.Doc(
+                "The matching rows as an .xlsx file", List.of("where", "sort", "columns"), null, 200, null);
+        ServiceLoader.load(WorkbookWriter.class, TableRoutes.class.getClassLoader())
+                .findFirst()
+                .ifPresent(writer ->
+                        routes.add(Route.of("GET", "/workbooks/{noun}", workbook, call -> workbook(call, writer))));
+        return routes.stream()
+                .map(route -> route.needs(RequiredAccess.noun(READ)))
+                .toList();
+    }
+
+    private Reply layout(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var references = new LinkedHashMap<String, String>();
+        Components.references(context.model(), noun).forEach((field, target) -> {
+            if (call.rights().has(Permission.noun(READ, target.name()))) {
+                references.put(field, target.name());
+            }
+        });
+        var writes = call.rights().has(Permission.noun(WRITE, noun.name()));
+        return Reply.json(200, new Layout(JsonSchema.forApi(noun.shape()), references, writes, writes && !noun.fact()));
+    }
+
+    private Reply sums(Call call) {
+        var noun = context.noun(call.variable("noun"));
+        var query = call.query();
+        var per = Objects.requireNonNullElse(query.choice("per", Sums.Period.class), Sums.Period.MONTH);
+        var sums = new Sums(
+                noun,
+                new Sums.Asked(query.text("sum"), query.text("by"), query.text("over"), per, zone(query.text("zone"))));
+        rows(call, noun, Function.identity()).forEachRemaining(sums::add);
+        return Reply.json(200, sums.result());
+    }
+
+    private static ZoneId zone(@Nullable String name) {
+        try {
+            return name == null ? ZoneOffset.UTC : ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER, "zone is '" + name + "'; expected a time zone, such as Europe/Zurich");
+        }
+    }
+
+    private Reply workbook(Call call, WorkbookWriter writer) {
+        var noun = context.noun(call.variable("noun"));
+        var columns = columns(noun, call.query().text("columns"));
+        long count = Futures.await(context.store().count(noun.name(), DbRoutes.where(call, noun)));
+        if (count > WorkbookWriter.MAX_ROWS) {
+            throw new KontorException(
+                    Code.TOO_MANY_ROWS_TO_DOWNLOAD,
+                    count + " rows match, and a sheet holds " + WorkbookWriter.MAX_ROWS
+                            + "; narrow the condition, or use ./kontor export --csv");
+        }
+        var rows = rows(call, noun, row -> cells(row, columns));
+        var shape = new Shape.Struct(Object.class, columns, false);
+        return Reply.streamed(WORKBOOK, out -> writer.write(noun.name(), shape, rows, out))
+                .with(
+                        HeaderNames.CONTENT_DISPOSITION,
+                        "attachment; filename*=UTF-8''" + UrlPaths.encode(noun.name()) + ".xlsx");
+    }
+
+    private static List<FieldShape> columns(NounModel noun, @Nullable String names) {
+        return names == null
+                ? noun.shape().fields()
+                : Stream.of(names.split(",", -1))
+                        .map(String::strip)
+                        .distinct()
+                        .map(name -> FieldShape.plain(name, Sums.shape(noun, name), false))
+                        .toList();
+    }
+
+    private static JsonNode cells(EntityRow row, List<FieldShape> columns) {
+        var cells = Json.object().put("id", row.id());
+        columns.forEach(column -> cells.set(column.name(), Matching.value(row.entity(), row.id(), column.name())));
+        return cells;
+    }
+
+    /** Returns the matching rows. The first page is read at once, so that a refusal precedes the reply. */
+    private <T> Iterator<T> rows(Call call, NounModel noun, Function<EntityRow, T> as) {
+        var where = DbRoutes.where(call, noun);
+        var sorts = Filters.sorts(call.query().text("sort"), noun);
+        return new Iterator<>() {
+            private Iterator<EntityRow> page = Collections.emptyIterator();
+            private @Nullable String cursor;
+
+            {
+                read();
+            }
+
+            private void read() {
+                var next =
+                        Futures.await(context.store().rows(noun.name(), where, sorts, QueryString.MAX_LIMIT, cursor));
+                page = next.items().iterator();
+                cursor = next.cursor();
+            }
+
+            @Override
+            public boolean hasNext() {
+                while (!page.hasNext() && cursor != null) {
+                    read();
+                }
+                return page.hasNext();
+            }
+
+            @Override
+            public T next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                return as.apply(page.next());
+            }
+        };
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The routes behind the console's tables and forms: {@code /layouts}, {@code /sums} and {@code /workbooks}. They read
+ * through the store's pages of rows, so they work on every store and on personal fields. Begin with
+ * {@link kontor.ingress.routes.tables.TableRoutes}.
+ */
+@NullMarked
+package kontor.ingress.routes.tables;
+
+import org.jspecify.annotations.NullMarked;
