@@ -21,6 +21,7 @@
   <modules>
     <module>runtime/vocabulary</module>
     <module>runtime/sdk</module>
+    <module>runtime/client</module>
     <module>runtime/kernel</module>
     <module>runtime/store</module>
     <module>runtime/store-personal</module>
@@ -201,6 +202,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -885,6 +891,7 @@
         </property>
       </activation>
       <modules>
+        <module>business-examples/shop/client</module>
         <module>runtime/style</module>
         <module>runtime/compatibility</module>
       </modules>

@@ -178,6 +178,20 @@
           <artifactId>greenmail</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- Named so that it is built first; StorefrontIT starts its jar. -->
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-examples-storefront</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- For TracesIT. -->
         <dependency>
           <groupId>io.opentelemetry.proto</groupId>

@@ -167,6 +167,11 @@
         </dependency>
         <dependency>
           <groupId>kontor</groupId>
+          <artifactId>kontor-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
           <artifactId>kontor-store-contract</artifactId>
           <scope>test</scope>
         </dependency>

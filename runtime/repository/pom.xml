@@ -12,7 +12,7 @@
   </parent>
   <artifactId>kontor-repository</artifactId>
   <packaging>pom</packaging>
-  <description>Writes target/repository: a Maven repository in a folder, with what a business is built with.</description>
+  <description>Writes target/repository: a Maven repository in a folder, with what a business is built with, and the client.</description>
 
   <properties>
     <kontor.repository>${project.build.directory}/repository</kontor.repository>
@@ -40,6 +40,10 @@
     <dependency>
       <groupId>kontor</groupId>
       <artifactId>kontor-sdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-client</artifactId>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
@@ -77,7 +81,7 @@
             </goals>
             <configuration>
               <outputDirectory>${kontor.repository}</outputDirectory>
-              <includeArtifactIds>kontor-sdk,kontor-testkit</includeArtifactIds>
+              <includeArtifactIds>kontor-sdk,kontor-client,kontor-testkit</includeArtifactIds>
               <classifier>sources</classifier>
               <useRepositoryLayout>true</useRepositoryLayout>
               <overWriteReleases>true</overWriteReleases>

@@ -46,6 +46,7 @@ class ArchitectureTest {
     private static final Map<String, List<String>> ARROWS = Map.ofEntries(
             Map.entry("kontor.vocabulary", List.of()),
             Map.entry("kontor.sdk", List.of()),
+            Map.entry("kontor.client", List.of("kontor.sdk")),
             Map.entry("kontor.kernel", List.of("kontor.sdk")),
             Map.entry("kontor.store", List.of("kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.pekko", List.of("kontor.kernel", "kontor.sdk")),

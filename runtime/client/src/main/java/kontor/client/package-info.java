@@ -1,0 +1,8 @@
+/**
+ * A client of a node's HTTP API for other Java programs, typed by a business's own records and {@code $}. Begin with
+ * {@link kontor.client.KontorClient}.
+ */
+@NullMarked
+package kontor.client;
+
+import org.jspecify.annotations.NullMarked;
