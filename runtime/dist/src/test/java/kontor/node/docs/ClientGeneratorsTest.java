@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import kontor.node.TestNode;
+import kontor.node.http.Rentals;
 import kontor.node.process.TakesMinutes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,8 @@ class ClientGeneratorsTest {
     private static final Map<String, String> VARIABLES = Map.of(
             "JAVA_HOME",
             System.getProperty("java.home"),
+            "MAVEN_OPTS",
+            JVM_FLAGS,
             "JAVA_FLAGS",
             JVM_FLAGS,
             "JAVAC_FLAGS",
@@ -42,6 +45,24 @@ class ClientGeneratorsTest {
             "python", "",
             "go", "");
 
+    private static final String ASK = """
+            import java.math.BigDecimal;
+            import org.openapitools.client.ApiClient;
+            import org.openapitools.client.api.*;
+            import org.openapitools.client.model.*;
+
+            void main(String[] given) {
+                var client = new ApiClient().setBasePath(given[0]);
+                client.setBearerToken(given[1]);
+                BigDecimal three = new VerbsApi(client)
+                        .postVerbsRentalAsk(new RentalAsk().id(given[2]).days(3), "key", null, null)
+                        .getResult().getPrice();
+                BigDecimal two = new DbApi(client)
+                        .postDbRentalIdAsk(given[2], new KontorRentalAskAbout().days(2), null, null, null)
+                        .getResult().getPrice();
+                IO.println(three + " " + two);
+            }""";
+
     @TempDir
     private Path folder;
 
@@ -55,8 +76,7 @@ class ClientGeneratorsTest {
                         CONFIGURATION.formatted(client.getKey(), client.getKey(), client.getValue()));
             }
             shell.run("curl -s %s/openapi.json -o openapi.json".formatted(node.url()));
-            shell.run("mvn -q -B %s dependency:copy -Dartifact=%s -DoutputDirectory=. -Dmdep.stripVersion=true"
-                    .formatted(local(), GENERATOR));
+            shell.run(fetchGenerator());
             shell.run("$JAVA_HOME/bin/java $JAVA_FLAGS -jar openapi-generator-cli.jar batch --fail-fast "
                     + String.join(
                             " ",
@@ -78,6 +98,33 @@ class ClientGeneratorsTest {
         }
         assertThat(folder.resolve("python/openapi_client/models")).isNotEmptyDirectory();
         assertThat(folder.resolve("go/client.go")).isNotEmptyFile();
+    }
+
+    @Test
+    void aClientForSpringAsksACommandWithATypedBodyAndReply() throws Exception {
+        var options = "\"library\":\"restclient\",\"openApiNullable\":\"false\"";
+        Files.writeString(folder.resolve("spring.json"), CONFIGURATION.formatted("java", "spring", options));
+        Files.writeString(folder.resolve("Ask.java"), ASK);
+        try (var rentals = Rentals.start(folder);
+                var shell = Shell.start(folder, VARIABLES)) {
+            // A narrow role has a short document.
+            var caller = rentals.with("write:Rental.ask");
+            Files.writeString(
+                    folder.resolve("openapi.json"), caller.get("/openapi.json").text());
+            shell.run(fetchGenerator());
+            shell.run("""
+                    $JAVA_HOME/bin/java $JAVA_FLAGS -jar openapi-generator-cli.jar batch --fail-fast spring.json
+                    mvn -q -B %s -f spring dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=../libraries
+                    $JAVA_HOME/bin/javac $JAVAC_FLAGS -nowarn -proc:none -cp "$(cat libraries)" -sourcepath spring/src/main/java -d classes Ask.java
+                    $JAVA_HOME/bin/java $JAVA_FLAGS -cp "classes:$(cat libraries)" Ask %s %s %s > prices""".formatted(
+                    local(), caller.url(), caller.key(), rentals.rental(rentals.renter("Ada"), "'price':9.90")));
+        }
+        assertThat(folder.resolve("prices")).hasContent("29.70 19.80");
+    }
+
+    private static String fetchGenerator() {
+        return "mvn -q -B %s dependency:copy -Dartifact=%s -DoutputDirectory=. -Dmdep.stripVersion=true"
+                .formatted(local(), GENERATOR);
     }
 
     private static String local() {
