@@ -2,6 +2,7 @@ package kontor.ingress;
 
 import java.time.Duration;
 import java.util.List;
+import kontor.ingress.http.PublicPath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,10 @@ public record CustomerSettings(
     /** No origins, no public paths and no links. */
     public static final CustomerSettings NONE = new CustomerSettings(null, Duration.ZERO, List.of(), List.of(), 0, 0);
 
+    /** Refused with KON-1001 if a public path could never match as it is meant. */
     public CustomerSettings {
         origins = List.copyOf(origins);
         publicPaths = List.copyOf(publicPaths);
+        publicPaths.forEach(PublicPath::parse);
     }
 }

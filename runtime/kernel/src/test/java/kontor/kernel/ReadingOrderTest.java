@@ -96,6 +96,7 @@ class ReadingOrderTest {
             webhook.ForwardRule > run.RunRecord
             port.Gateway > run.RunState
             port.Meters > run.RunState
+            port.NodePause > run.RunState
             port.PageItems > run.RunRecord
             port.Queries > run.RunRecord run.RunState shard.EachState
             port.ShardStore > shard.ShardSnapshot

@@ -30,7 +30,6 @@ import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
 import kontor.node.restore.RevokedApiKeys;
 import kontor.node.restore.StoredPause;
-import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -62,31 +61,19 @@ public final class KontorNode implements AutoCloseable {
     private final NodeFiles files;
     private boolean closed;
 
-    private KontorNode(
-            NodeConfig config,
-            PersonalStore store,
-            PekkoNode pekko,
-            Vendors vendors,
-            Ingress ingress,
-            Deployments deployments,
-            NodeWebhooks webhooks,
-            Spans spans,
-            NodePresence presence,
-            Keys keys,
-            StoredPause pause,
-            NodeFiles files) {
-        this.files = files;
-        this.pause = pause;
-        this.keys = keys;
-        this.webhooks = webhooks;
-        this.deployments = deployments;
-        this.spans = spans;
-        this.presence = presence;
+    private KontorNode(NodeConfig config, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
         this.config = config;
-        this.store = store;
+        this.store = parts.store();
+        this.files = parts.files();
+        this.presence = parts.presence();
+        this.keys = config.cluster() == null ? parts.keys() : parts.keys().follow();
+        this.vendors = parts.vendors();
+        this.deployments = parts.deployments();
+        this.webhooks = parts.webhooks();
+        this.pause = parts.pause();
         this.pekko = pekko;
-        this.vendors = vendors;
         this.ingress = ingress;
+        this.spans = spans;
         this.housekeeping = housekeeping(config, store, pause);
         files.start(ingress.url(), () -> pause.state().paused());
     }
@@ -124,39 +111,26 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
-        var files = new NodeFiles(config);
-        var store = OpenStore.ofNode(config, meters, files);
-        var opened = new ArrayDeque<Runnable>(List.of(store::close));
+        var opened = new ArrayDeque<Runnable>();
         try {
-            var presence = NodePresence.announce(store);
-            opened.push(presence::close);
-            var keys = JournalKeyRing.keysOfNode(config, store);
-            new Timelines(store, keys::ring, config.data(), PekkoNode.CLOCK, LOG::warn).start();
+            var parts = NodeParts.open(config, candidate, meters, paused, opened);
+            var store = parts.store();
+            var deployments = parts.deployments();
             var embedder = new MiniLm();
-            var vendors = Vendors.open(config);
-            opened.push(vendors::close);
-            var deployments = new Deployments(
-                    config, store, candidate, new NodeDatabases(config, store, meters)::open, files.open(store));
-            opened.push(deployments::close);
-            Logs.strike(deployments.provisions().secrets());
-            var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), cluster != null);
-            opened.push(webhooks::close);
-            var pause = StoredPause.ofNode(store, paused, cluster != null);
-            opened.push(pause::close);
             var links = new TaskLinks(config, LinkSecret.of(store.plain()));
             var pekko = PekkoNode.start(
                     deployments.live(),
-                    files.watching(store, deployments.live()::get),
-                    connectors(config, deployments, embedder, vendors, webhooks, links),
+                    parts.files().watching(store, deployments.live()::get),
+                    connectors(config, deployments, embedder, parts.vendors(), parts.webhooks(), links),
                     config.node(),
                     cluster,
                     meters,
-                    pause,
+                    parts.pause(),
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
             opened.push(pekko::close);
             awaitReady(pekko);
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
-            var deployed = webhooks.addTo(deployments.deployed());
+            var deployed = parts.webhooks().addTo(deployments.deployed());
             var ingress = Ingress.start(
                     config.http(),
                     deployed,
@@ -165,24 +139,12 @@ public final class KontorNode implements AutoCloseable {
                     PekkoNode.CLOCK,
                     embedder,
                     meters,
-                    keys,
+                    parts.keys(),
                     links.signatures());
             links.listening(ingress.port());
-            deployments.listen(deployed, webhooks.before(ingress::serve));
+            deployments.listen(deployed, parts.webhooks().before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(
-                    config,
-                    store,
-                    pekko,
-                    vendors,
-                    ingress,
-                    deployments,
-                    webhooks,
-                    spans,
-                    presence,
-                    cluster == null ? keys : keys.follow(),
-                    pause,
-                    files);
+            return new KontorNode(config, parts, pekko, ingress, spans);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;

@@ -15,10 +15,13 @@ import kontor.node.access.Caller;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Spring Boot example and a node, each as a process: no checkout fails or counts twice when the node is killed. */
 @Tag("slow")
 class StorefrontIT {
+    private static final Logger LOG = LoggerFactory.getLogger(StorefrontIT.class);
     private static final String KEY = "0123456789abcdef0123456789abcdef";
     private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
     private static final int CUSTOMERS = 4;
@@ -53,7 +56,7 @@ class StorefrontIT {
         for (String line; (line = output.readLine()) != null; log.append(line).append('\n')) {
             var started = STARTED.matcher(line);
             if (started.find()) {
-                Thread.startVirtualThread(() -> output.lines().forEach(System.out::println));
+                Thread.startVirtualThread(() -> output.lines().forEach(LOG::info));
                 return new Caller("http://127.0.0.1:" + started.group(1), "");
             }
         }

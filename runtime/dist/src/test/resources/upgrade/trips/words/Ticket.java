@@ -6,4 +6,9 @@ import kontor.sdk.Personal;
 import kontor.sdk.Unique;
 
 @Noun
-public record Ticket(String id, @Indexed String trip, @Unique String seat, @Personal String name, long stamps) {}
+public record Ticket(
+        String id,
+        @Indexed String trip,
+        @Unique String seat,
+        @Personal String name,
+        long stamps) {}

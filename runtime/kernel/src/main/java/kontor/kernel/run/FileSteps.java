@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import kontor.kernel.file.FileIds;
@@ -26,9 +25,6 @@ import kontor.sdk.spi.FileAccess;
 
 /** The methods of a file in a rule's body, as steps. No step records a file's content, which never changes. */
 final class FileSteps implements FileAccess {
-    private static final Set<String> PASSING = Code.ids(
-            Code.PLACE_AWAY, Code.PLACE_REFUSES, Code.NO_PLACE_FOR_FILES, Code.FILE_CUT_OFF, Code.FILE_DAMAGED);
-
     private final RunHost host;
     private final Steps steps;
 
@@ -130,13 +126,6 @@ final class FileSteps implements FileAccess {
             throw endAttempt(e);
         } catch (Exception e) {
             throw endAttempt(new KontorException(Code.PLACE_AWAY, "a file cannot be read: " + e, e));
-        }
-    }
-
-    /** Ends the attempt if a connector has failed at a file, and may succeed later. Otherwise its refusal is the step's answer. */
-    static void endAttemptIfAway(RunJournal journal, KontorException refusal) {
-        if (PASSING.contains(refusal.code())) {
-            journal.finish(new End.Threw(refusal.code(), String.valueOf(refusal.getMessage())));
         }
     }
 

@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  * carried out and added to the {@link RunJournal}.
  */
 final class Steps {
+    /** A connector that fails at a file for one of these reasons may succeed later, so they end the attempt. */
+    private static final Set<String> FILE_AWAY = Code.ids(
+            Code.PLACE_AWAY, Code.PLACE_REFUSES, Code.NO_PLACE_FOR_FILES, Code.FILE_CUT_OFF, Code.FILE_DAMAGED);
+
     private final Ticket ticket;
     private final RuleModel rule;
     private final RunHost host;
@@ -423,7 +427,9 @@ final class Steps {
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));
         } catch (KontorException e) {
-            FileSteps.endAttemptIfAway(journal, e);
+            if (FILE_AWAY.contains(e.code())) {
+                journal.finish(new End.Threw(e.code(), String.valueOf(e.getMessage())));
+            }
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
             journal.finish(

@@ -5,7 +5,6 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
 import kontor.ingress.CustomerSettings;
-import kontor.ingress.http.PublicPath;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +14,6 @@ final class CustomerSection {
     private CustomerSection() {}
 
     static CustomerSettings read(ConfigSource source) {
-        var paths = source.list("http.api.public-paths");
-        paths.forEach(PublicPath::parse);
         var url = source.textOrNull("http.public-url");
         return new CustomerSettings(
                 url == null ? null : publicUrl(url.strip()),
@@ -24,7 +21,7 @@ final class CustomerSection {
                 source.list("http.api.origins").stream()
                         .map(origin -> origin(origin.strip()))
                         .toList(),
-                paths,
+                source.list("http.api.public-paths"),
                 source.number("http.limits.anonymous-per-minute"),
                 source.number("http.proxies"));
     }

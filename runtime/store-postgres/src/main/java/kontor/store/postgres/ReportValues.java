@@ -15,7 +15,7 @@ import kontor.kernel.model.Shape.FieldShape;
 
 /**
  * SQL that turns stored values into PostgreSQL's own types. A value that such a type cannot hold becomes NULL, so that one row does not
- * fail a whole report. Records are built anew from the fields of their shape, so no other member gets through.
+ * fail a whole report. Records are rebuilt from the fields of their shape, so no other member gets through.
  */
 final class ReportValues {
     static final String TEXT = "text";

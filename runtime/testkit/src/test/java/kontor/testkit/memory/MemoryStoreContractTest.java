@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import kontor.kernel.Limits;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.where.Filter;
-import kontor.kernel.archive.Archive;
 import kontor.testkit.contract.ArchiveContract;
 import kontor.testkit.contract.HistoryContract;
 import kontor.testkit.contract.StoreContract;
