@@ -1,5 +1,7 @@
 package kontor.node;
 
+import kontor.store.journal.StoreSecret;
+import kontor.kernel.access.TaskSignatures;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -75,7 +77,7 @@ public final class KontorNode implements AutoCloseable {
         this.ingress = ingress;
         this.spans = spans;
         this.housekeeping = housekeeping(config, store, pause);
-        files.start(ingress.url(), () -> pause.state().paused());
+        files.start(() -> pause.state().paused());
     }
 
     /**
@@ -117,11 +119,11 @@ public final class KontorNode implements AutoCloseable {
             var store = parts.store();
             var deployments = parts.deployments();
             var embedder = new MiniLm();
-            var links = new TaskLinks(config, LinkSecret.of(store.plain()));
+            var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var pekko = PekkoNode.start(
                     deployments.live(),
                     parts.files().watching(store, deployments.live()::get),
-                    connectors(config, deployments, embedder, parts.vendors(), parts.webhooks(), links),
+                    connectors(config, deployments, embedder, parts, signatures),
                     config.node(),
                     cluster,
                     meters,
@@ -140,8 +142,8 @@ public final class KontorNode implements AutoCloseable {
                     embedder,
                     meters,
                     parts.keys(),
-                    links.signatures());
-            links.listening(ingress.port());
+                    signatures);
+            parts.links().listening(ingress.port());
             deployments.listen(deployed, parts.webhooks().before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(config, parts, pekko, ingress, spans);
@@ -164,15 +166,13 @@ public final class KontorNode implements AutoCloseable {
             NodeConfig config,
             Renderer templates,
             Embedder embedder,
-            Vendors vendors,
-            NodeWebhooks webhooks,
-            TaskLinks links) {
+            NodeParts parts, TaskSignatures signatures) {
         var settings = config.connectors();
-        var connectors = new ArrayList<>(vendors.connectors());
-        connectors.add(new MailConnector(templates, settings.mail(), links.forMails()));
+        var connectors = new ArrayList<>(parts.vendors().connectors());
+        connectors.add(new MailConnector(templates, settings.mail(), parts.links().forMails(signatures)));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
-        connectors.add(webhooks.connector());
+        connectors.add(parts.webhooks().connector());
         connectors.add(new AiConnector(settings.ai(), embedder));
         return connectors;
     }

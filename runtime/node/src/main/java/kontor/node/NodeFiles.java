@@ -36,7 +36,6 @@ final class NodeFiles implements AutoCloseable {
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofHours(6);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final NodeConfig config;
     private final @Nullable FileSettings settings;
     private final @Nullable BackupTarget backup;
 
@@ -47,29 +46,16 @@ final class NodeFiles implements AutoCloseable {
             2, Thread.ofPlatform().daemon().name("files-", 0).factory());
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private @Nullable Open open;
-    private volatile String url;
 
     private record Open(PersonalStore store, PlacedFiles files, FileSweep sweep, Duration grace) {}
 
     /** Touches no place, and no store: a store ships its backup as soon as it is open. */
-    NodeFiles(NodeConfig config) {
-        this.config = config;
-        this.url = "http://" + config.http().host() + ":" + config.http().port();
-        this.settings = FilesSection.read(config, this::url).orElse(null);
+    NodeFiles(NodeConfig config, Supplier<String> address) {
+        this.settings = FilesSection.read(config, address).orElse(null);
         this.backup = config.site().backup();
         this.mirror = settings == null || backup == null || config.store().shared()
                 ? null
                 : new FileMirror(settings, new BackedUpFiles(backup.place()));
-    }
-
-    private String url() {
-        var configured = config.http().customers().publicUrl();
-        if (configured == null && config.production()) {
-            throw new KontorException(
-                    Code.NO_PLACE_FOR_FILES,
-                    "a link needs the address at which others reach this node; set kontor.http.public-url (KONTOR_PUBLIC_URL)");
-        }
-        return configured == null ? url : configured;
     }
 
     /** Returns when the backup has the files of all that it is about to be sent. */
@@ -109,9 +95,8 @@ final class NodeFiles implements AutoCloseable {
                 .join();
     }
 
-    /** Begins to delete files, once the node listens at this URL. A paused node deletes only forgotten ones. */
-    void start(String listening, BooleanSupplier isPaused) {
-        url = listening;
+    /** Begins to delete files. A paused node deletes only forgotten ones. */
+    void start(BooleanSupplier isPaused) {
         var used = open;
         if (used == null) {
             return;

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /** The store of a node, and all that opens on it before the shards start. */
 record NodeParts(
         PersonalStore store,
+        NodeLinks links,
         NodeFiles files,
         NodePresence presence,
         Keys keys,
@@ -31,7 +32,8 @@ record NodeParts(
     static NodeParts open(
             NodeConfig config, Candidate candidate, NodeMeters meters, boolean paused, Deque<Runnable> opened) {
         boolean inCluster = config.cluster() != null;
-        var files = new NodeFiles(config);
+        var links = new NodeLinks(config);
+        var files = new NodeFiles(config, links::address);
         var store = OpenStore.ofNode(config, meters, files);
         opened.push(store::close);
         var presence = NodePresence.announce(store);
@@ -48,6 +50,6 @@ record NodeParts(
         opened.push(webhooks::close);
         var pause = StoredPause.ofNode(store, paused, inCluster);
         opened.push(pause::close);
-        return new NodeParts(store, files, presence, keys, vendors, deployments, webhooks, pause);
+        return new NodeParts(store, links, files, presence, keys, vendors, deployments, webhooks, pause);
     }
 }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileEntries {
     private static final String FORMAT = "1";
-    private static final String SECRET = "kontor|files";
 
     /** Not under {@code kontor|}: a cluster's backup reads each of those names while it holds the writes. */
     private static final String PREFIX = "kontor-file|";
@@ -30,7 +29,6 @@ final class FileEntries {
 
     private final PlainJournal journal;
     private final String writer = UUID.randomUUID().toString();
-    private volatile byte @Nullable [] secret;
 
     /** An entry with its number. A file that was never begun has the number 0, and counts as deleted. */
     record Version(long number, FileEntry entry) {}
@@ -41,22 +39,7 @@ final class FileEntries {
 
     /** Whether a file was ever begun. */
     boolean areUsed() {
-        return await(journal.highest(SECRET)) > 0;
-    }
-
-    /** Returns the store's secret for ids and links, which the first call creates. */
-    byte[] secret() {
-        var known = secret;
-        while (known == null) {
-            var stored = await(journal.read(SECRET, 1, 1, 1));
-            if (stored.isEmpty()) {
-                append(SECRET, 1, Hashes.random(32));
-            } else {
-                known = payload(stored.getFirst());
-                secret = known;
-            }
-        }
-        return known;
+        return await(journal.actors(PREFIX, 1)).stream().anyMatch(name -> name.startsWith(PREFIX));
     }
 
     Version read(String id) {

@@ -13,7 +13,6 @@ import kontor.kernel.model.Json;
 /** The hashes and the random values of files. */
 final class Hashes {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final String HMAC = "HmacSHA256";
 
     private Hashes() {}
 
@@ -26,17 +25,6 @@ final class Hashes {
     /** Returns 32 random hexadecimal digits. */
     static String randomName() {
         return HexFormat.of().formatHex(random(16));
-    }
-
-    /** Returns 32 hexadecimal digits that only the holder of the secret can compute. */
-    static String signed(byte[] secret, String... parts) {
-        try {
-            var mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(secret, HMAC));
-            return HexFormat.of().formatHex(mac.doFinal(Json.bytes(Json.of(List.of(parts)))), 0, 16);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
-        }
     }
 
     static MessageDigest sha256() {

@@ -1,5 +1,7 @@
 package kontor.store.content;
 
+import kontor.store.journal.StoreSecret;
+import kontor.kernel.access.Signer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a node. A file exists once its entry names its content, which is durable by then. */
 public final class PlacedFiles implements ServedFiles {
-    /** Matches the last part of a link: its end in seconds since 1970, and its signature. */
-    private static final Pattern TOKEN = Pattern.compile("(\\d{1,12})-([0-9a-f]{32})");
+    private static final String LINK = "file link";
 
     private final FileSettings settings;
     private final FileEntries entries;
+    private final Signer signer;
     private final FileKeys keys;
     private final InstantSource clock;
     private final Consumer<String> stored;
@@ -52,6 +54,7 @@ public final class PlacedFiles implements ServedFiles {
             FileSettings settings, JournalStore store, FileKeys keys, InstantSource clock, Consumer<String> stored) {
         this.settings = settings;
         this.entries = new FileEntries(store.plain());
+        this.signer = StoreSecret.signer(store.plain());
         this.keys = keys;
         this.clock = clock;
         this.stored = stored;
@@ -89,7 +92,7 @@ public final class PlacedFiles implements ServedFiles {
     private String idOf(NewFile file, String type, Spool.Measures measures) {
         areUsed = true;
         var key = file.key() == null ? Hashes.randomName() : file.key();
-        return FileForm.PREFIX + Hashes.signed(entries.secret(), "id", key, file.name(), type, measures.sha256());
+        return FileForm.PREFIX + signer.digits("file id", key, file.name(), type, measures.sha256());
     }
 
     private void publish(Description description, Path content, @Nullable String uploader) {
@@ -218,28 +221,15 @@ public final class PlacedFiles implements ServedFiles {
     public String link(String id, Duration validity) {
         var end = clock.instant().plus(validity).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
         required(id, entries.update(id, entry -> entry.usedAt(end)));
-        var seconds = Long.toString(end.getEpochSecond());
-        return settings.url().get() + "/files/" + id + "/signed/" + seconds + "-" + signature(id, seconds);
+        return settings.url().get() + "/files/" + id + "/signed/" + signer.token(end, LINK, id);
     }
 
     @Override
     public void checkLink(String id, String token) {
-        var parts = TOKEN.matcher(token);
-        if (!areUsed || !parts.matches() || !isEqual(parts.group(2), signature(id, parts.group(1)))) {
-            throw new KontorException(Code.INVALID_FILE_LINK, "the link is not valid; check that all of it was copied");
-        }
-        var end = Instant.ofEpochSecond(Long.parseLong(parts.group(1)));
+        var end = signer.timeOf(token, LINK, id).orElseThrow(() -> new KontorException(Code.INVALID_FILE_LINK, "the link is not valid; check that all of it was copied"));
         if (!clock.instant().isBefore(end)) {
             throw new KontorException(
                     Code.INVALID_FILE_LINK, "the link expired at " + end + "; ask its sender for a new one");
         }
-    }
-
-    private String signature(String id, String seconds) {
-        return Hashes.signed(entries.secret(), "link", id, seconds);
-    }
-
-    private static boolean isEqual(String one, String other) {
-        return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 }

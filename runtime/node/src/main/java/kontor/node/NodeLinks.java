@@ -1,26 +1,21 @@
 package kontor.node;
 
-import java.util.function.Supplier;
 import kontor.connectors.TaskMails;
 import kontor.kernel.access.TaskSignatures;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Decides where the links in the mails of tasks lead. Without {@code http.public-url} only development has links. */
-final class TaskLinks {
+/** Decides where the links to tasks and files lead. Without {@code http.public-url} only development has links. */
+final class NodeLinks {
     private final NodeConfig config;
-    private final TaskSignatures signatures;
     private volatile int port;
 
-    TaskLinks(NodeConfig config, Supplier<byte[]> secret) {
+    NodeLinks(NodeConfig config) {
         this.config = config;
-        this.signatures = new TaskSignatures(secret);
         this.port = config.http().port();
-    }
-
-    TaskSignatures signatures() {
-        return signatures;
     }
 
     /** Notes the server's port, which the configuration may have left to the system. */
@@ -28,17 +23,26 @@ final class TaskLinks {
         port = actual;
     }
 
-    /** Returns how mails get their links; null if they have none. */
-    TaskMails.@Nullable Links forMails() {
-        var customers = config.http().customers();
-        if (customers.taskLinks().isZero() || (customers.publicUrl() == null && config.production())) {
+    /** Returns how the mails of tasks get their links; null if they have none. */
+    TaskMails.@Nullable Links forMails(TaskSignatures signatures) {
+        if (config.http().customers().taskLinks().isZero() || !hasAddress()) {
             return null;
         }
         var readInConsole = !config.production() && config.connectors().mail() == null;
         return new TaskMails.Links(this::address, signatures, PekkoNode.CLOCK, readInConsole);
     }
 
-    private String address() {
+    private boolean hasAddress() {
+        return config.http().customers().publicUrl() != null || !config.production();
+    }
+
+    /** Returns the beginning of a link. Refused (KON-1805) if the node has none. */
+    String address() {
+        if (!hasAddress()) {
+            throw new KontorException(
+                    Code.NO_PLACE_FOR_FILES,
+                    "a link needs the address at which others reach this node; set kontor.http.public-url (KONTOR_PUBLIC_URL)");
+        }
         var url = config.http().customers().publicUrl();
         var host = config.http().host();
         return url != null
