@@ -124,7 +124,7 @@
                 <delete dir="${folder}" />
                 <copy todir="${folder}">
                   <fileset dir="${project.basedir}/src" includes="bin/** conf/** lib/**" />
-                  <fileset dir="${root}" includes="conf/** docs/** README.md CHANGELOG.md LICENSE" />
+                  <fileset dir="${root}" includes="conf/** docs/** README.md ARCHITECTURE.md CHANGELOG.md LICENSE" />
                   <fileset dir="${root}/runtime/repository/target" includes="repository/**" />
                   <fileset dir="${root}" includes="business-examples/**" excludes="**/target/** **/src/test/** **/pom.xml **/client/**" />
                 </copy>
