@@ -180,6 +180,8 @@ public final class ContentMarketplace implements Business {
                         return;
                     }
                     var content = Sale.of(purchase);
+                    var download =
+                            content.file() == null ? null : content.file().link(days(30));
 
                     // Process payment
                     var payment = api.stripe.createPaymentIntent(purchase.amount(), purchase.buyer());
@@ -207,6 +209,15 @@ public final class ContentMarketplace implements Business {
                                     $.Email.send,
                                     Mail.to(address, template, Teaser.of(content), payment)
                                             .with("purchase", purchase)));
+                    if (payment.succeeded() && download != null) {
+                        addressOf(purchase.buyer())
+                                .ifPresent(address -> send(
+                                        $.Email.send,
+                                        Mail.text(
+                                                address,
+                                                "Your download",
+                                                "This link is valid for 30 days:\n" + download)));
+                    }
                 })
                 .inOrder();
 

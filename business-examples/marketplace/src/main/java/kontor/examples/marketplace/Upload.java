@@ -34,6 +34,9 @@ final class Upload {
         if (content.price() != null) {
             db.update($.Content, content.id(), $.Content.price.to(ContentMarketplace.cents(content.price())));
         }
+        if (content.file() != null) {
+            db.update($.Content, content.id(), $.Content.file.to(content.file()));
+        }
         withdrawQuestions("Content/" + content.id());
     }
 

@@ -54,6 +54,23 @@ class UploadTest {
     }
 
     @Test
+    void anUploadedFileIsKeptAndItsBuyerGetsALinkToIt() {
+        var market = rehearse();
+        var song = market.file("song.txt", "text/plain", new byte[] {65});
+
+        market.when($.Content.uploaded, new Content.Upload("c-1", "A song", ADA.id(), null, song))
+                .when($.Purchase.initiated, World.purchase("p-1", "c-1", "bob@example.com", "4.99"))
+                .thenNothingFails()
+                .then(world -> {
+                    assertThat(world.entity($.Content, "c-1").file()).isEqualTo(song);
+                    assertThat(world.deliveries())
+                            .filteredOn(mail -> mail.body().contains("/files/" + song.id()))
+                            .singleElement()
+                            .satisfies(mail -> assertThat(mail.to()).isEqualTo("bob@example.com"));
+                });
+    }
+
+    @Test
     void contentWithoutACreatorBecomesTheUploaders() {
         var made = new Content("c-1", null, null, "Imported", null, null, null, null, null, null, null, null);
         rehearse()

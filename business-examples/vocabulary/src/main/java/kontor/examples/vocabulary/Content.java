@@ -6,6 +6,7 @@ import kontor.sdk.AtLeast;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
 import kontor.sdk.Searchable;
+import kontor.sdk.StoredFile;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param priceReason the reason for that price
  * @param views the number of views
  * @param purchases the number of purchases
+ * @param file the work itself, if it is more than its text
  */
 @Noun
 public record Content(
@@ -39,7 +41,38 @@ public record Content(
         @Indexed @AtLeast(0) @Nullable BigDecimal price,
         @Nullable String priceReason,
         @Indexed @Nullable Long views,
-        @Nullable Long purchases) {
+        @Nullable Long purchases,
+        @Nullable StoredFile file) {
+    /** Creates content without a file. */
+    public Content(
+            String id,
+            @Nullable String creator,
+            @Nullable String text,
+            @Nullable String title,
+            @Nullable String description,
+            @Nullable List<String> keywords,
+            @Nullable String category,
+            @Nullable Status status,
+            @Nullable BigDecimal price,
+            @Nullable String priceReason,
+            @Nullable Long views,
+            @Nullable Long purchases) {
+        this(
+                id,
+                creator,
+                text,
+                title,
+                description,
+                keywords,
+                category,
+                status,
+                price,
+                priceReason,
+                views,
+                purchases,
+                null);
+    }
+
     /** The status of a content item. */
     public enum Status {
         UPLOADED,
@@ -55,13 +88,20 @@ public record Content(
      * @param text the body
      * @param creator the creator's id
      * @param price the requested price of a licence
+     * @param file the work itself, if it is more than its text
      */
     @Verb("uploaded")
     public record Upload(
             @Subject String id,
             String text,
             String creator,
-            @AtLeast(0) @Nullable BigDecimal price) {}
+            @AtLeast(0) @Nullable BigDecimal price,
+            @Nullable StoredFile file) {
+        /** Creates an upload without a file. */
+        public Upload(String id, String text, String creator, @Nullable BigDecimal price) {
+            this(id, text, creator, price, null);
+        }
+    }
 
     /**
      * A content item was viewed.
