@@ -26,7 +26,10 @@ public final class TaskMails {
 
     private static final String AREA = "/" + TaskSignatures.AREA + "/";
     private static final String UNSIGNED = "/signed-when-sent";
-    private static final Pattern LINK = Pattern.compile(AREA + "([^/\\s]+)" + UNSIGNED);
+
+    /** Matches a word that ends in an unsigned link: the marks before the URL, which name no server, and the task. */
+    private static final Pattern LINK = Pattern.compile(
+            "(?<![^\\s\"<>])([^\\s\"<>./]*?)(?i:https?)://[^\\s\"<>]*" + AREA + "([^/\\s]+)" + UNSIGNED);
 
     private final @Nullable Links links;
 
@@ -81,10 +84,13 @@ public final class TaskMails {
         return Objects.requireNonNull(Json.as(json, Delivery.class));
     }
 
+    // The address is replaced, too: anybody who may send a mail could otherwise have a signature led to their own
+    // server.
     private static String sign(String text, String to, Links links) {
         var now = links.clock().instant();
         return LINK.matcher(text)
-                .replaceAll(link -> Matcher.quoteReplacement(
-                        AREA + link.group(1) + "/" + links.signatures().sign(link.group(1), to, now)));
+                .replaceAll(link ->
+                        Matcher.quoteReplacement(link.group(1) + links.address().get() + AREA + link.group(2) + "/"
+                                + links.signatures().sign(link.group(2), to, now)));
     }
 }

@@ -145,6 +145,25 @@ class TaskLinksTest {
     }
 
     @Test
+    void aSignatureIsNeverPutIntoALinkToAnotherServer() throws Exception {
+        var unsigned = "/decide/" + ask("zoe@example.com", "usual").task() + "/signed-when-sent";
+        int before = SMTP.getReceivedMessages().length;
+        node.post(
+                "/verbs/Email.send",
+                "{\"to\":\"zoe@example.com\",\"subject\":\"Again\",\"body\":\"(https://other.example%s) www.other.example/https://kontor.example%1$s\"}"
+                        .formatted(unsigned),
+                ADMIN);
+        assertThat(SMTP.waitForIncomingEmail(Patience.USUAL.toMillis(), before + 1))
+                .isTrue();
+
+        assertThat(SMTP.getReceivedMessagesForDomain("zoe@example.com")[1]
+                        .getContent()
+                        .toString()
+                        .strip())
+                .matches("\\(https://kontor.example/decide/\\w+/[0-9a-f-]+\\) www.other.example/\\S+/signed-when-sent");
+    }
+
+    @Test
     void aLinkEndsWithTheDeadlineOfItsTask() throws Exception {
         var letter = ask("lea@example.com", "urgent");
         eventually(() -> task(letter), task -> task.at("/state/state").equals("expired"));
