@@ -1,7 +1,5 @@
 package kontor.node;
 
-import kontor.store.journal.StoreSecret;
-import kontor.kernel.access.TaskSignatures;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +19,7 @@ import kontor.connectors.ai.MiniLm;
 import kontor.ingress.Ingress;
 import kontor.ingress.NodeMeters;
 import kontor.ingress.access.Keys;
+import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Spans;
@@ -38,6 +37,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.StoreExtension;
+import kontor.store.journal.StoreSecret;
 import kontor.store.personal.PersonalStore;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -163,13 +163,11 @@ public final class KontorNode implements AutoCloseable {
     }
 
     private static List<Connector> connectors(
-            NodeConfig config,
-            Renderer templates,
-            Embedder embedder,
-            NodeParts parts, TaskSignatures signatures) {
+            NodeConfig config, Renderer templates, Embedder embedder, NodeParts parts, TaskSignatures signatures) {
         var settings = config.connectors();
         var connectors = new ArrayList<>(parts.vendors().connectors());
-        connectors.add(new MailConnector(templates, settings.mail(), parts.links().forMails(signatures)));
+        connectors.add(
+                new MailConnector(templates, settings.mail(), parts.links().forMails(signatures)));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
         connectors.add(parts.webhooks().connector());

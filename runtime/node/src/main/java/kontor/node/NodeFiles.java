@@ -15,8 +15,6 @@ import kontor.kernel.model.Model;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.content.FileMirror;
 import kontor.store.content.FileSettings;

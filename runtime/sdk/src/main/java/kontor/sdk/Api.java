@@ -61,7 +61,7 @@ public final class Api {
 
     /**
      * Like {@link #fetch(FetchRequest)}, but streams the response's body into a file, up to the size of the largest one. The file has the
-     * response's type, and the name in its {@code Content-Disposition}, or else the last part of the URL.
+     * response's type, unless its first bytes are those of another format, and the name in its {@code Content-Disposition}, or else the last part of the URL.
      */
     public StoredFile fetchFile(FetchRequest request) {
         return Run.current().call("fetch", "download", recorded(request), StoredFile.class);

@@ -6,6 +6,8 @@ import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.OpenStore;
+import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.node.cli.CommandLines.Printed;
 import kontor.node.config.FilesSection;
@@ -27,6 +31,7 @@ import kontor.node.personal.Practice;
 import kontor.store.content.FileSweep;
 import kontor.store.personal.PersonalStore;
 import kontor.testkit.FreePorts;
+import kontor.testkit.postgres.PostgresServer;
 import kontor.testkit.s3.S3Server;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -234,6 +239,103 @@ final class FileLifeTest {
         restored.run("restore", "--from", folder.resolve("archives"));
         assertThat(names(folder.resolve("archives"))).contains(later).doesNotContain(id);
         assertThat(names(restored.home.resolve("data/files"))).contains(later);
+    }
+
+    @Test
+    void twoNodesOnPostgresShareFilesLinksAndForgetting() throws Exception {
+        var server = PostgresServer.shared();
+        var place = folder.resolve("place");
+        var shared = "files.place = \"%s\", store { kind = postgres, postgres.url = \"%s?user=%s&password=%s\" }"
+                .formatted(place, server.url(server.newDatabase()), PostgresServer.USER, server.password());
+        var site = site("one", shared);
+        String kept;
+        try (var one = site.start();
+                var two = site("two", shared).start()) {
+            visitor(two).upload("unused");
+            kept = visitor(one).upload("cover");
+            two.operator().write("POST", "/db/Album/a", "{'cover':'%s'}".formatted(kept));
+            var link =
+                    visitor(one).json("POST", "/files/" + kept + "/links", "").at("/url");
+            assertThat(visitor(two).get(URI.create(link).getPath()).bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("cover");
+
+            var portrait = portrait(one, "ada");
+            var passport = visitor(one).upload("passport");
+            var applied =
+                    one.operator().send("Guest.apply", "{'name':'Bob Miller','passport':'%s'}".formatted(passport));
+            one.operator().awaitState(applied, "completed");
+            Stream.of("ada", "applicant")
+                    .forEach(id -> two.operator().write("POST", "/db/Guest/" + id + "/forget", ""));
+
+            assertThat(Stream.of(portrait, passport)
+                            .map(id -> visitor(one).get("/files/" + id).refusal()))
+                    .containsOnly("410 KON-1801");
+            await(() -> Studio.filesIn(place), files -> files.size() == 2);
+        }
+
+        sweep(site, true);
+        assertThat(Studio.filesIn(place)).singleElement().asString().contains(kept);
+    }
+
+    @Test
+    void readersAndForgettingFollowARenamedNounAndComponent() throws Exception {
+        var key = "k".repeat(32);
+        var keys = Files.writeString(folder.resolve("keys"), "root=" + key);
+        try (var stage = site("node", "http { keys-file = \"%s\", roles.host.read = [Client] }".formatted(keys))
+                .start()) {
+            var root = new Visitor(stage.node().url(), key);
+            var id = root.upload("face");
+            root.json("POST", "/db/Guest/ada", "{'name':'Ada','portrait':'%s'}".formatted(id));
+
+            stage.deploy(Sources.of("studio", "Studio")
+                    .type("studio.Studio", "public final class Studio implements Business {}")
+                    .type("studio.Client", """
+                            @Noun @Was("Guest")
+                            public record Client(String id, @Personal String name, @Was("portrait") @Personal @Nullable StoredFile face) {}"""));
+
+            var host = new Visitor(
+                    root.url(),
+                    root.json("POST", "/keys", "{'name':'h','roles':['host']}").at("/key"));
+            assertThat(host.get("/files/" + host.get("/db/Client/ada").at("/state/face"))
+                            .bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("face");
+            root.json("POST", "/db/Client/ada/forget", "");
+            assertThat(root.get("/files/" + id).refusal()).isEqualTo("410 KON-1801");
+        }
+    }
+
+    @Test
+    void theLinkOfATaskLeadsToItsFileAlsoFromAnotherSiteToANodeWithoutKeys() throws Exception {
+        try (var stage = site("node", "").start()) {
+            var desk = stage.operator();
+            desk.send(
+                    "Album.approve",
+                    "{'id':'ada@example.com','file':'%s'}"
+                            .formatted(visitor(stage).upload("proof")));
+            var mail = await(
+                    () -> desk.get("/db/Delivery").at("/items/0/state/body").asText(), body -> !body.isEmpty());
+            var page = found("(http\\S+)", mail);
+
+            var file = URI.create(page)
+                    .resolve(found(
+                            "href=\"(.+?)\"",
+                            new String(visitor(stage).get(page).bytes(), UTF_8)));
+            var got = visitor(stage)
+                    .send("GET", file.toString(), BodyPublishers.noBody(), "Sec-Fetch-Site", "cross-site");
+
+            assertThat(got.bytes()).asString(UTF_8).isEqualTo("proof");
+        }
+    }
+
+    private static String found(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .group(1);
     }
 
     @Test

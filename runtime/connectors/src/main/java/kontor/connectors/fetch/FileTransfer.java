@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import kontor.kernel.file.FileStore;
+import kontor.kernel.file.FileTypes;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.model.Json;
@@ -58,11 +59,14 @@ final class FileTransfer {
     }
 
     /** Stores the body of a response, and returns the file's id. */
-    static JsonNode store(Response response, String key) {
-        var body = Objects.requireNonNull(response.body());
+    static JsonNode store(Response response, String key) throws IOException {
         var file =
                 new NewFile(name(response), Objects.requireNonNullElse(response.header("Content-Type"), ""), key, null);
-        return Json.of(files().put(file, body.byteStream()).id());
+        var type = FileTypes.corrected(
+                file, response.peekBody(FileTypes.HEAD_BYTES).bytes());
+        var content = Objects.requireNonNull(response.body()).byteStream();
+        return Json.of(
+                files().put(new NewFile(file.name(), type, key, null), content).id());
     }
 
     private static String name(Response response) {

@@ -65,7 +65,9 @@ public final class RequestGuard {
      */
     void check(Call call, String authority, @Nullable Route route) {
         var area = call.path().getFirst();
-        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA)) {
+        var isFileLink =
+                area.equals("files") && route != null && !route.access().needsCredential();
+        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA) || isFileLink) {
             // The route checks the signature, so its caller may also come through a tunnel to an open node.
             rateLimiter.count(call::remote);
             return;

@@ -62,9 +62,9 @@ public final class FileTypes {
 
     /** Returns the type to store. Refused (KON-1803) if the declared one is malformed, or if the first bytes contradict it. */
     public static String of(NewFile file, byte[] firstBytes) {
-        var head = new String(firstBytes, 0, Math.min(firstBytes.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        var head = head(firstBytes);
         var declared = file.type().toLowerCase(Locale.ROOT);
-        var type = bare(declared).replace("image/jpg", "image/jpeg");
+        var type = essence(declared);
         if (UNDECLARED.contains(type)) {
             return guessed(file.name(), head);
         }
@@ -82,6 +82,23 @@ public final class FileTypes {
         }
         var charset = CHARSET.matcher(declared);
         return charset.find() ? type + "; charset=" + charset.group(1) : type;
+    }
+
+    /**
+     * Returns the real type of a file that is declared as another known format, and otherwise the declared one. It is for a sender who
+     * cannot be asked to correct it, such as a server that calls every picture a JPEG.
+     */
+    public static String corrected(NewFile file, byte[] firstBytes) {
+        var head = head(firstBytes);
+        return contradicts(head, essence(file.type())) ? recognised(head).orElse(file.type()) : file.type();
+    }
+
+    private static String head(byte[] firstBytes) {
+        return new String(firstBytes, 0, Math.min(firstBytes.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+    }
+
+    private static String essence(String declared) {
+        return bare(declared.toLowerCase(Locale.ROOT)).replace("image/jpg", "image/jpeg");
     }
 
     /** Returns a type without its parameters. */

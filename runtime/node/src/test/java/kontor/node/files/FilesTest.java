@@ -109,7 +109,7 @@ final class FilesTest {
         return "http://127.0.0.1:" + partner.getAddress().getPort();
     }
 
-    /** Has a photo to download, and answers anything that is posted as a model would. */
+    /** Has a JPEG to download, which it calls a PNG, and answers anything that is posted as a model would. */
     private static void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             var isGet = exchange.getRequestMethod().equals("GET");
@@ -121,7 +121,7 @@ final class FilesTest {
                     : "{'choices':[{'message':{'role':'assistant','content':'A beach'},'finish_reason':'stop'}]}"
                             .replace('\'', '"')
                             .getBytes(UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", isGet ? JPEG : "application/json");
+            exchange.getResponseHeaders().add("Content-Type", isGet ? "image/png" : "application/json");
             exchange.getResponseHeaders().add("Content-Disposition", "attachment; filename*=UTF-8''K%C3%BCste.jpg");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
@@ -337,6 +337,16 @@ final class FilesTest {
         assertThat(root.get("/files/" + id).refusal()).isEqualTo("410 KON-1801");
         await(FilesTest::stored, files -> !files.toString().contains(id));
         assertThat(root.get("/files/" + bystander).status()).isEqualTo(200);
+    }
+
+    @Test
+    void aFileToWhichAPersonalTextOnlyLinksOutlastsThePerson() {
+        var terms = root.upload("terms");
+        root.json("POST", "/db/Guest/tom", "{'name':'Tom, who has signed /files/%s','terms':'%1$s'}".formatted(terms));
+
+        assertThat(root.json("POST", "/db/Guest/tom/forget", "").status()).isEqualTo(204);
+
+        assertThat(root.get("/files/" + terms).status()).isEqualTo(200);
     }
 
     @Test

@@ -14,14 +14,17 @@ import kontor.node.change.Sources;
 public final class Studio {
     public static final Sources SOURCES = Sources.of("studio", "Studio")
             .type("studio.Guest", """
-                    @Noun public record Guest(String id, @Personal String name, @Personal @Nullable StoredFile portrait) {}
+                    @Noun
+                    public record Guest(String id, @Personal String name, @Personal @Nullable StoredFile portrait, @Nullable StoredFile terms) {
+                        @Verb public record Apply(@Personal String name, @Personal StoredFile passport) {}
+                    }
                     """)
             .type("studio.Album", """
                     @Noun
                     public record Album(String id, @Nullable StoredFile cover, @Nullable List<StoredFile> photos,
                             @Nullable List<Page> pages, @Nullable String note) {
                         public record Page(int number, StoredFile scan) {}
-                        @Verb({"print", "mail", "greet", "show", "later", "keep"}) public record Order(String id, StoredFile file) {}
+                        @Verb({"print", "mail", "greet", "show", "later", "keep", "approve"}) public record Order(String id, StoredFile file) {}
                         @Verb public record Relay(String id, String url) {}
                         @Verb({"make", "develop"}) public record Wish(String id, String text) {}
                     }
@@ -56,6 +59,10 @@ public final class Studio {
                         });
                         final Rule greet = on($.Album.greet, order -> send($.Email.send,
                                 Mail.text("desk@example.com", "Hello", "Dear " + db.get($.Guest, order.id()).name()).attach(order.file())));
+                        final Rule apply = on($.Guest.apply, wish -> { db.create($.Guest, new Guest("applicant", wish.name(), null, null)); });
+                        final Rule approve = on($.Album.approve, order -> {
+                            user.decide(Question.approval("proof", "Print it?").to(order.id()).showing("proof", order.file().link(days(1))));
+                        });
                         final Rule later = on($.Album.later, order -> send($.Album.keep, order, in(days(40))));
                     }
                     """);

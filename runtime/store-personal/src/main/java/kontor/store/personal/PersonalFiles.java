@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import kontor.kernel.file.FileIds;
 import kontor.kernel.model.FileForm;
+import kontor.kernel.model.Json;
 import kontor.store.content.FileKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ final class PersonalFiles implements FileKeys {
         var files = FileIds.mentioned(value);
         if (!files.isEmpty()) {
             files.retainAll(declared.get());
+            // A personal note may have a link to a file of the same record that is not personal.
+            var text = Json.text(value);
+            files.removeIf(id -> !text.contains('"' + id + '"'));
             files.forEach(id -> persons.forEach(person -> keys.link(person, keyOf(id))));
         }
     }

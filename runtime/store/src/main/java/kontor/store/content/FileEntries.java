@@ -13,7 +13,6 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of files in the plain journal. Each change appends the whole entry under the next number, which only one node can take. All

@@ -1,14 +1,9 @@
 package kontor.store.content;
 
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.List;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import kontor.kernel.model.Json;
 
 /** The hashes and the random values of files. */
 final class Hashes {

@@ -1,24 +1,19 @@
 package kontor.store.content;
 
-import kontor.store.journal.StoreSecret;
-import kontor.kernel.access.Signer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import kontor.kernel.access.Signer;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.file.FileTypes;
 import kontor.kernel.file.NewFile;
@@ -31,6 +26,7 @@ import kontor.sdk.spi.Code;
 import kontor.store.content.FileEntry.Description;
 import kontor.store.content.FileEntry.State;
 import kontor.store.journal.JournalStore;
+import kontor.store.journal.StoreSecret;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a node. A file exists once its entry names its content, which is durable by then. */
@@ -226,7 +222,9 @@ public final class PlacedFiles implements ServedFiles {
 
     @Override
     public void checkLink(String id, String token) {
-        var end = signer.timeOf(token, LINK, id).orElseThrow(() -> new KontorException(Code.INVALID_FILE_LINK, "the link is not valid; check that all of it was copied"));
+        var end = signer.timeOf(token, LINK, id)
+                .orElseThrow(() -> new KontorException(
+                        Code.INVALID_FILE_LINK, "the link is not valid; check that all of it was copied"));
         if (!clock.instant().isBefore(end)) {
             throw new KontorException(
                     Code.INVALID_FILE_LINK, "the link expired at " + end + "; ask its sender for a new one");

@@ -8,8 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.ingress.http.Reply;
+import kontor.kernel.model.FileForm;
 import kontor.sdk.builtin.Task;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ final class DecisionPage {
             "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     private static final DateTimeFormatter DUE = DateTimeFormatter.ofPattern("d MMMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
+    private static final Pattern FILE_LINK =
+            Pattern.compile("https?://\\S+(/files/" + FileForm.ID + "/signed/[0-9a-f-]+)");
+
     private static final String HEAD = """
             <!doctype html>
             <html lang="en">
@@ -121,8 +126,14 @@ final class DecisionPage {
                         .collect(Collectors.joining("", "<dl>", "</dl>"));
             case Collection<?> list -> list.stream().map(DecisionPage::html).collect(Collectors.joining("<br>"));
             case BigDecimal number -> number.toPlainString();
-            default -> escape(value.toString());
+            default -> text(value.toString());
         };
+    }
+
+    // The link is relative, so that a text from a stranger leads to no other server.
+    private static String text(String text) {
+        var file = FILE_LINK.matcher(text);
+        return file.matches() ? "<a href=\"../.." + file.group(1) + "\">Download</a>" : escape(text);
     }
 
     private static String escape(String text) {

@@ -53,14 +53,15 @@ public final class ApiRoutes {
     private final ApiCallers callers;
     private final HeaderFilter headerFilter;
 
-    /** Whether a noun has files. Then a small photo is one too: inside its message, forgetting would not reach it. */
+    /** Whether the business has persons, and a noun with files. Then a small photo is one too: inside its message, forgetting would not reach it. */
     private final boolean keepsFiles;
 
     public ApiRoutes(ApiContext context, ApiCallers callers) {
         this.context = context;
         this.callers = callers;
-        this.keepsFiles = context.model().nouns().stream()
-                .anyMatch(noun -> !noun.shape().isBuiltIn() && FileForm.isWithin(noun.shape()));
+        this.keepsFiles = !context.model().personal().persons().isEmpty()
+                && context.model().nouns().stream()
+                        .anyMatch(noun -> !noun.shape().isBuiltIn() && FileForm.isWithin(noun.shape()));
         this.headerFilter = new HeaderFilter(context.settings().limits().apiHeaders());
     }
 
