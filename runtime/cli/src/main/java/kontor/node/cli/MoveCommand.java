@@ -91,7 +91,7 @@ final class MoveCommand extends BaseCommand {
         // A folder alone is a store in that folder, whatever the variables say about the target.
         var folder = Objects.requireNonNull(data);
         var variables = new HashMap<>(System.getenv());
-        variables.remove("KONTOR_STORE");
+        variables.put("KONTOR_STORE", "embedded");
         if (Files.isDirectory(folder.resolve("personal-keys"))) {
             variables.remove("KONTOR_PERSONAL_KEYS");
             variables.remove("KONTOR_PERSONAL_POSTGRES_URL");

@@ -71,6 +71,21 @@ class ClusterSectionTest {
     }
 
     @Test
+    void theUrlOfPostgresChoosesItUnlessAKindIsGiven() {
+        var url = "postgres://127.0.0.1:1/shop";
+        assertThat(NodeConfig.load(null, Map.of("KONTOR_POSTGRES_URL", url))
+                        .store()
+                        .place())
+                .contains(url);
+        assertThat(NodeConfig.load(null, Map.of("KONTOR_POSTGRES_URL", url, "KONTOR_STORE", "embedded"))
+                        .cluster())
+                .isNull();
+        assertThat(NodeConfig.load(null, Map.of("KONTOR_PERSONAL_POSTGRES_URL", url))
+                        .cluster())
+                .isNull();
+    }
+
+    @Test
     void aStoreWithARosterNeedsNoSeedsAndOnOneMachineNoPort() {
         assertThat(cluster(Map.of()).roster()).isNull();
         assertThat(onPostgres("KONTOR_ENV", "production").roster()).isNotNull();

@@ -80,7 +80,7 @@ public record EmbeddedProvider() implements StoreProvider, ConfiguredStore {
         throw new KontorException(
                 Code.INVALID_CONFIGURATION,
                 "the store is embedded, which makes its tables itself; for Cassandra set store.kind = cassandra"
-                        + " (KONTOR_STORE)");
+                        + " (KONTOR_STORE), and for PostgreSQL store.postgres.url (KONTOR_POSTGRES_URL)");
     }
 
     @Override

@@ -16,6 +16,11 @@ public final class PostgresProvider implements StoreProvider {
     }
 
     @Override
+    public boolean isAddressed(StoreOptions source) {
+        return !source.text("store.postgres.url").isBlank();
+    }
+
+    @Override
     public Optional<KeyStorage.Configured> keyStorage(StoreOptions source) {
         return PostgresKeys.separate(source);
     }

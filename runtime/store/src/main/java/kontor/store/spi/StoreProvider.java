@@ -10,6 +10,11 @@ public interface StoreProvider {
     /** Returns the name, in lower case. */
     String name();
 
+    /** Whether the configuration has an address for this store, which chooses it if no kind is given. */
+    default boolean isAddressed(StoreOptions source) {
+        return false;
+    }
+
     /** Reads the store's settings, without connecting. Refused with KON-1001 or KON-30xx if one is invalid. */
     ConfiguredStore configure(StoreOptions source, boolean production);
 
