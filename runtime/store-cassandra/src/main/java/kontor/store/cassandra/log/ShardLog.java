@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A batch of writes becomes one entry. The owner (1) appends the entry, (2) reads the epoch and stops if it has
  * changed, (3) applies the entry to the tables, and (4) acknowledges the writes. A new owner starts the next epoch,
- * reads the log after the checkpoint, records the sequence at which its epoch starts, and applies the entries that
- * count again.
+ * reads the log after the checkpoint, records the sequence at which its epoch starts, and applies the last entry that
+ * counts again.
  *
  * <p><b>Nothing is lost.</b> The epoch is read (2) after a quorum has the entry (1). If the epoch is unchanged, any
- * later claim comes after the append. The claimant reads the log after its claim, so it finds the entry and applies it.
- * An owner may therefore die at any step.
+ * later claim comes after the append. The claimant reads the log after its claim, so it finds the entry, and applies it
+ * unless the next one shows that this was done. An owner may therefore die at any step.
  *
  * <p><b>Nothing is repeated or comes back.</b> An owner that has lost the shard learns so at step 2. Its entry counts
  * only if its sequence precedes the next epoch's first entry ({@link #entriesThatCount}). Either way the old owner
@@ -138,9 +138,8 @@ public final class ShardLog {
         var epochStarts = relevantStarts(owner.epochStarts(), checkpoint.sequence());
         epochStarts.put(owner.epoch(), end.sequence() + 1);
         return retry(() -> storage.open(shard, owner.epoch(), epochStarts))
-                .thenCompose(ours -> ours
-                        ? applyAll(entries, 0).thenApply(_ -> becomeOwner(owner.epoch(), checkpoint, end))
-                        : own());
+                .thenCompose(ours ->
+                        ours ? applyLast(entries).thenApply(_ -> becomeOwner(owner.epoch(), checkpoint, end)) : own());
     }
 
     private long becomeOwner(long epoch, Checkpoint previous, Checkpoint end) {
@@ -155,10 +154,11 @@ public final class ShardLog {
         return epoch;
     }
 
-    private CompletionStage<Void> applyAll(List<LogEntry> entries, int from) {
-        return from == entries.size()
+    // Nobody appends an entry before the previous one is applied, so only the last can be missing from the tables.
+    private CompletionStage<Void> applyLast(List<LogEntry> entries) {
+        return entries.isEmpty()
                 ? CompletableFuture.completedStage(null)
-                : retry(() -> storage.apply(entries.get(from))).thenCompose(_ -> applyAll(entries, from + 1));
+                : retry(() -> storage.apply(entries.getLast()));
     }
 
     /** Returns the entries that count: for each sequence, the entry of the epoch that owned it, up to the first gap. */

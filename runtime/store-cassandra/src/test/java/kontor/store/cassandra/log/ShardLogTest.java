@@ -62,8 +62,12 @@ final class ShardLogTest {
         boolean claiming;
 
         Node(UnreliableLog storage) {
+            this(storage, UnreliableLog.BUCKET);
+        }
+
+        Node(UnreliableLog storage, int checkpointInterval) {
             client = storage.new Client();
-            log = new ShardLog(0, client, Rows::new, new ShardLog.Limits(3, 1_000, UnreliableLog.BUCKET), client);
+            log = new ShardLog(0, client, Rows::new, new ShardLog.Limits(3, 1_000, checkpointInterval), client);
         }
 
         void own() {
@@ -88,7 +92,8 @@ final class ShardLogTest {
             chance = new Random(seed);
             storage = new UnreliableLog(chance);
             for (int i = 0; i < NODES; i++) {
-                nodes.add(new Node(storage));
+                // The second and the third leave longer tails.
+                nodes.add(new Node(storage, UnreliableLog.BUCKET << i));
             }
         }
 
@@ -215,6 +220,19 @@ final class ShardLogTest {
         assertThat(before).isCompletedWithValue(true);
         assertThat(after).isCompletedWithValue(false);
         assertThat(first.log.owns(first.epoch)).isFalse();
+    }
+
+    @Test
+    void aNewOwnerAppliesOnlyTheLastEntryAgain() {
+        var history = calm();
+        var first = new Node(history.storage, 64);
+        claim(history, first);
+        for (int i = 0; i < 5; i++) {
+            history.write(first);
+            settle(history);
+        }
+        claim(history, history.nodes.getFirst());
+        assertThat(history.storage.applied()).containsExactly(1L, 2L, 3L, 4L, 5L, 5L);
     }
 
     @Test

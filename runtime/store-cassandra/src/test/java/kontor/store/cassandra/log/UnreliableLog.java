@@ -32,6 +32,7 @@ final class UnreliableLog {
     private final TreeMap<Place, LogEntry> log = new TreeMap<>();
     private final Set<Long> deleted = new HashSet<>();
     private final Map<String, Stamped> rows = new HashMap<>();
+    private final List<Long> applied = new ArrayList<>();
     private long now = 1_000_000;
     private boolean calm;
 
@@ -62,6 +63,11 @@ final class UnreliableLog {
         now += random.nextInt(50);
         pending.remove(random.nextInt(pending.size())).run();
         return true;
+    }
+
+    /** Returns the sequence of each entry that was applied, in order. */
+    List<Long> applied() {
+        return List.copyOf(applied);
     }
 
     Map<String, Object> rows() {
@@ -202,6 +208,7 @@ final class UnreliableLog {
         @Override
         public CompletionStage<Void> apply(LogEntry entry) {
             return send(() -> {
+                applied.add(entry.sequence());
                 long stamp = entry.writeTimestamp();
                 for (var change : entry.changes()) {
                     var key = (String) change.key().getFirst().value();
