@@ -41,12 +41,12 @@ final class Bundles {
     private final ActorSystem<?> system;
     private final ActorRef<Routed> region;
     private final LocalShards localShards;
+    private final Homes homes;
     private final ActorRef<Object> inbox;
     private final Batches<Address, Routed.Bundle.Part> parts = new Batches<>(ArrayList::new);
     private final Batches<ActorRef<Object>, Answer> answers = new Batches<>(ArrayList::new);
     private final Map<Long, CompletableFuture<Effect>> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private volatile Map<Integer, Address> homes = Map.of();
 
     /** The answer to a part: its results or its refusal. With neither, its outcome is unknown. */
     record Answer(
@@ -57,10 +57,11 @@ final class Bundles {
     /** Answers to the parts of any of a node's bundles. */
     record Answers(List<Answer> answers) {}
 
-    Bundles(ActorSystem<?> system, ActorRef<Routed> region, LocalShards localShards) {
+    Bundles(ActorSystem<?> system, ActorRef<Routed> region, LocalShards localShards, Homes homes) {
         this.system = system;
         this.region = region;
         this.localShards = localShards;
+        this.homes = homes;
         this.inbox = system.systemActorOf(
                 Behaviors.receiveMessage(received -> {
                     ((Answers) received).answers().forEach(this::complete);
@@ -70,17 +71,12 @@ final class Bundles {
                 Props.empty());
     }
 
-    /** Updates the nodes on which the shards were last seen. */
-    void setHomes(Map<Integer, Address> seen) {
-        homes = Map.copyOf(seen);
-    }
-
     // --- sending
 
     /** Submits like {@link ShardClient#ask}, or returns null if the shard's node is not known. */
     @Nullable
     CompletionStage<Effect> submit(int shard, List<Message> messages, Duration wait, Duration timeout) {
-        var home = homes.get(shard);
+        var home = homes.of(shard);
         if (home == null) {
             return null;
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import kontor.kernel.port.Gateway;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -118,14 +119,14 @@ final class Membership {
     }
 
     /** Runs the action once or twice when another node is declared dead. */
-    void onDead(Runnable action) {
+    void onDead(Consumer<Address> action) {
         Behavior<ClusterEvent.MemberEvent> deaths = Behaviors.receiveMessage(event -> {
             // The gossip may skip the state in which a node is down.
             boolean dead = event instanceof ClusterEvent.MemberRemoved removed
                     ? removed.previousStatus().equals(MemberStatus.down())
                     : event instanceof ClusterEvent.MemberDowned;
             if (dead && !event.member().equals(cluster.selfMember())) {
-                action.run();
+                action.accept(event.member().address());
             }
             return Behaviors.same();
         });

@@ -28,7 +28,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param status the node's state and metrics
  * @param ownership the epochs of the node's shards
  * @param localShards the shard actors that are up on this node
- * @param traffic the limit on messages to other nodes
+ * @param homes the nodes on which the shards were last seen
+ * @param traffic the steps in flight to other nodes
  * @param bundles sends submissions to other nodes together
  * @param takeover holds runs back while the shards of a dead node start
  * @param guard calls the functions of rules for the shards
@@ -48,6 +49,7 @@ record NodeContext(
         NodeStatus status,
         Ownership ownership,
         LocalShards localShards,
+        Homes homes,
         RemoteTraffic traffic,
         Bundles bundles,
         Takeover takeover,

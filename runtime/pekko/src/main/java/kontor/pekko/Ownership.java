@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import kontor.kernel.backend.CoalescedQuery;
 import kontor.kernel.port.Store;
 
 /**
@@ -19,7 +20,8 @@ final class Ownership {
     private static final Duration PAUSE = Duration.ofSeconds(3);
 
     private final Store store;
-    private final LiveModel.Releases releases;
+    // The shards of a dead node are claimed together, and would each wait for the others' reads of the releases.
+    private final CoalescedQuery<Void> catchUp;
     private final Executor later =
             CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     private final ConcurrentHashMap<Integer, ShardClaim> shards = new ConcurrentHashMap<>();
@@ -28,7 +30,7 @@ final class Ownership {
     private record ShardClaim(Object incarnation, CompletableFuture<Long> epoch) {}
 
     Ownership(Store store, LiveModel.Releases releases) {
-        this.releases = releases;
+        this.catchUp = new CoalescedQuery<>(releases::catchUp);
         this.store = store;
     }
 
@@ -50,7 +52,7 @@ final class Ownership {
     private CompletableFuture<Long> claim(int shard) {
         // The previous owner may have written data under the names of a later deployment.
         return store.own(shard)
-                .thenCompose(epoch -> releases.catchUp().thenApply(_ -> epoch))
+                .thenCompose(epoch -> catchUp.get().thenApply(_ -> epoch))
                 .toCompletableFuture();
     }
 

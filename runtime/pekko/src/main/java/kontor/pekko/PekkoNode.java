@@ -206,6 +206,7 @@ public final class PekkoNode implements AutoCloseable {
         var all = new TreeMap<>(connectors);
         all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
         var localShards = new LocalShards();
+        var homes = new Homes();
         var status = new NodeStatus(settings.shards(), meters);
         context.complete(new NodeContext(
                 system,
@@ -221,8 +222,9 @@ public final class PekkoNode implements AutoCloseable {
                 status,
                 new Ownership(store, model.releases()),
                 localShards,
+                homes,
                 new RemoteTraffic(system),
-                new Bundles(system, region, localShards),
+                new Bundles(system, region, localShards, homes),
                 new Takeover(
                         settings.shards(),
                         shard -> ShardProbe.ping(system, region, shard),
@@ -238,7 +240,10 @@ public final class PekkoNode implements AutoCloseable {
         PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (context.settings().clustered()) {
             context.feed().poll(context);
-            membership.onDead(context.takeover()::begin);
+            membership.onDead(dead -> {
+                context.takeover().begin();
+                context.traffic().giveUp(dead);
+            });
             DeadProcesses.watch(system, seat, context.takeover());
         }
     }

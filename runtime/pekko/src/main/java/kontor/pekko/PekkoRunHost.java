@@ -349,7 +349,7 @@ final class PekkoRunHost implements RunHost {
         awaitDurable();
         if (node.settings().clustered()) {
             // The shard's owner writes, which may be another node.
-            return node.traffic().bounded(() -> ask(request));
+            return node.traffic().send(node.homes().of(node.shardOf(request.id())), () -> ask(request));
         }
         return DirectCreate.suits(request) ? create(request) : ask(request);
     }

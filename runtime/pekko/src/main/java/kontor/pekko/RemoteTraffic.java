@@ -1,20 +1,28 @@
 package kontor.pekko;
 
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pekko drops messages when its queue to another node is full. This class keeps the steps in flight well below that limit, and
- * counts drops.
+ * Pekko drops messages when its queue to another node is full. This class keeps the steps in flight well below that limit, counts
+ * drops, and ends the wait for a node that has died.
  */
 final class RemoteTraffic {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteTraffic.class);
@@ -24,7 +32,13 @@ final class RemoteTraffic {
 
     private static final int LOG_EVERY = 10_000;
 
+    /** The region sends to a dead node until it has heard of the death, too. */
+    private static final Executor ONCE_THE_REGION_KNOWS = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+
+    private record Step(@Nullable Address home, CompletableFuture<EntityAnswer> answer) {}
+
     private final Semaphore steps = new Semaphore(MAX_STEPS, true);
+    private final Set<Step> inFlight = ConcurrentHashMap.newKeySet();
     private final AtomicLong dropped = new AtomicLong();
 
     RemoteTraffic(ActorSystem<?> system) {
@@ -43,10 +57,23 @@ final class RemoteTraffic {
         system.eventStream().tell(new EventStream.Subscribe<>(Dropped.class, counter));
     }
 
-    /** Blocks a run's thread until its step may be sent. */
-    <T> CompletionStage<T> bounded(Supplier<CompletionStage<T>> step) {
+    /** Sends a step to the shard that was last seen at {@code home}. Blocks a run's thread until the step may be sent. */
+    CompletionStage<EntityAnswer> send(@Nullable Address home, Supplier<CompletionStage<EntityAnswer>> request) {
         steps.acquireUninterruptibly();
-        return step.get().whenComplete((_, _) -> steps.release());
+        var step = new Step(home, new CompletableFuture<>());
+        inFlight.add(step);
+        return step.answer().applyToEither(request.get(), answer -> answer).whenComplete((_, _) -> {
+            inFlight.remove(step);
+            steps.release();
+        });
+    }
+
+    /** Ends the wait of the steps that may have gone to a dead node. Their runs repeat them, as after a timeout. */
+    void giveUp(Address dead) {
+        var unavailable = new EntityAnswer.Unavailable("the node " + dead.hostPort() + " has died before it answered");
+        ONCE_THE_REGION_KNOWS.execute(() -> inFlight.stream()
+                .filter(step -> step.home() == null || step.home().equals(dead))
+                .forEach(step -> step.answer().complete(unavailable)));
     }
 
     long dropped() {

@@ -99,7 +99,7 @@ final class ShardProbe {
                         counts.put(address, region.getStats().size());
                         region.getStats().keySet().forEach(shard -> homes.put(Integer.valueOf(shard), address));
                     });
-                    node.bundles().setHomes(homes);
+                    node.homes().set(homes);
                     membership.setShardCounts(counts);
                 });
     }

@@ -36,11 +36,12 @@ class BundlesTest {
             "bundles",
             ConfigFactory.defaultReference());
     private final KontorException full = new KontorException("KON-3007", "the disk is full");
-    private final Bundles bundles = new Bundles(region, region, new LocalShards());
+    private final Homes homes = new Homes();
+    private final Bundles bundles = new Bundles(region, region, new LocalShards(), homes);
 
     BundlesTest() {
         var other = new Address("pekko", "other");
-        bundles.setHomes(Map.of(ACCEPTS, other, REFUSES, other, STOPS, other, IS_SILENT, other));
+        homes.set(Map.of(ACCEPTS, other, REFUSES, other, STOPS, other, IS_SILENT, other));
     }
 
     @AfterEach

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.backend.CoalescedQuery;
 import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.backend.Sink;

@@ -1,4 +1,4 @@
-package kontor.store.cassandra.shard.read;
+package kontor.kernel.backend;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
  * A query that concurrent callers share. At most one execution is in progress. Callers that arrive during it get the
  * result of the next one, so no result is older than its call.
  */
-final class CoalescedQuery<T> {
+public final class CoalescedQuery<T> {
     private final Supplier<CompletionStage<T>> query;
     private boolean busy;
     private @Nullable CompletableFuture<T> next;
 
-    CoalescedQuery(Supplier<CompletionStage<T>> query) {
+    public CoalescedQuery(Supplier<CompletionStage<T>> query) {
         this.query = query;
     }
 
-    CompletionStage<T> get() {
+    public CompletionStage<T> get() {
         CompletableFuture<T> result;
         synchronized (this) {
             result = next == null ? new CompletableFuture<>() : next;
