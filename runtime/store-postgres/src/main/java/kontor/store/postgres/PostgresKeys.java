@@ -18,7 +18,7 @@ import kontor.store.spi.StoreOptions;
 final class PostgresKeys implements KeyStorage {
     private static final int FORMAT = 1;
     /** Shards create keys at the same time, and PostgreSQL syncs their commits together. */
-    private static final int CONNECTIONS = 8;
+    static final int CONNECTIONS = 8;
 
     private static final String TABLES = """
             CREATE TABLE {schema}.person_keys_root(one boolean PRIMARY KEY DEFAULT true CHECK (one), format int NOT NULL, root bytea NOT NULL);

@@ -13,8 +13,8 @@ import kontor.sdk.spi.Code;
  * @param queueBytes how much may wait for the writer
  */
 record PostgresSettings(PostgresUrl url, String schema, int connections, Duration timeout, long queueBytes) {
-    /** The connections of a node beside its pool for reads: the writer's, and those of the cluster's lease and of persons' keys. */
-    static final int OTHER_CONNECTIONS = 6;
+    /** The connections of a node beside its pool for reads: the writer's, the roster's, and those for persons' keys. */
+    static final int OTHER_CONNECTIONS = 2 + PostgresKeys.CONNECTIONS;
 
     // Leaves room for a suffix within PostgreSQL's 63 bytes.
     private static final Pattern SCHEMA = Pattern.compile("(?!pg_)[a-z_][a-z0-9_]{0,47}");
