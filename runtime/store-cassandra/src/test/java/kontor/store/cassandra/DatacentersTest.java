@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.cassandra.CassandraServer;
@@ -36,6 +38,7 @@ final class DatacentersTest {
             west.start();
             var settings = CassandraSettings.of(List.of(east.address(), west.address()), "east", "kontor")
                     .creating(Replication.network(1));
+            awaitGossip(settings);
             change(settings, "CREATE KEYSPACE kontor" + BOTH);
             assertThatThrownBy(() -> Schema.open(settings, SHARDS))
                     .hasFieldOrPropertyWithValue("code", "KON-3510")
@@ -54,6 +57,19 @@ final class DatacentersTest {
                     .singleElement()
                     .asString()
                     .contains("[east, west], expected one");
+        }
+    }
+
+    // A server takes clients before its peer has heard of it, and refuses a keyspace in a datacenter that it does not
+    // know.
+    private static void awaitGossip(CassandraSettings settings) {
+        long until = System.nanoTime() + Duration.ofMinutes(3).toNanos();
+        try (var session = Sessions.open(settings, null)) {
+            while (session.execute("SELECT tokens FROM system.peers_v2").all().stream()
+                    .allMatch(peer -> peer.isNull(0))) {
+                assertThat(System.nanoTime()).as("east hears of west").isLessThan(until);
+                LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+            }
         }
     }
 
