@@ -28,7 +28,10 @@ final class Failures {
             case POSTGRES_UNREACHABLE ->
                 isLocked(cause)
                         ? "another session of " + server + " holds a lock (" + said + "); pg_stat_activity shows which"
-                        : server + " is not reachable (" + said + "); check that it runs, and the URL";
+                        : server + " is not reachable (" + said + "); check that it runs, and the URL"
+                                + (settings.url().hosts().size() > 1
+                                        ? ". One of its hosts must be the primary: standbys are passed over"
+                                        : "");
             case SCHEMA_OF_ANOTHER ->
                 settings.place() + " cannot be used (" + said
                         + "); check KONTOR_POSTGRES_URL, and give each cluster its own KONTOR_POSTGRES_SCHEMA";

@@ -62,6 +62,9 @@ final class OpeningTest {
         assertRefused(as("depot", password, port, "dpeot"), "KON-3801", "database \"dpeot\" does not exist");
         assertRefused(as("depot", password, port, "depot?sslmode=require"), "KON-3801", "does not support SSL");
         assertRefused(as("depot", password, FreePorts.one(), "depot"), "KON-3800", "is not reachable", "refused");
+        var two = "postgres://127.0.0.1:%d,127.0.0.1:%d/depot".formatted(FreePorts.one(), FreePorts.one());
+        assertRefused(
+                PostgresSettings.of(PostgresUrl.parse(two, password), "kontor"), "KON-3800", "must be the primary");
     }
 
     @Test
