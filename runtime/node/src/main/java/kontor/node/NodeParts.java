@@ -10,6 +10,7 @@ import kontor.node.release.Deployments;
 import kontor.node.restore.StoredPause;
 import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
+import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
 import kontor.store.personal.PersonalStore;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ record NodeParts(
         var files = new NodeFiles(config, links::address);
         var store = OpenStore.ofNode(config, meters, files);
         opened.push(store::close);
+        awaitContact(config);
         var presence = NodePresence.announce(store);
         opened.push(presence::close);
         var keys = JournalKeyRing.keysOfNode(config, store);
@@ -51,5 +53,16 @@ record NodeParts(
         var pause = StoredPause.ofNode(store, paused, inCluster);
         opened.push(pause::close);
         return new NodeParts(store, links, files, presence, keys, vendors, deployments, webhooks, pause);
+    }
+
+    private static void awaitContact(NodeConfig config) {
+        var cluster = config.cluster();
+        if (cluster != null) {
+            config.store().roster().ifPresent(roster -> {
+                try (roster) {
+                    ListedNodes.awaitContact(roster, cluster.get());
+                }
+            });
+        }
     }
 }

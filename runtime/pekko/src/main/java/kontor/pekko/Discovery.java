@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Roster;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.Cluster;
 
 /** The way in which a starting node finds its cluster. */
@@ -21,17 +20,8 @@ sealed interface Discovery {
     /** Says what prevents joining, and what to set. */
     String obstacles();
 
-    private static Address address(Cluster cluster, String node) {
-        int colon = node.lastIndexOf(':');
-        return new Address(
-                "pekko",
-                cluster.selfAddress().system(),
-                node.substring(0, colon),
-                Integer.parseInt(node.substring(colon + 1)));
-    }
-
     private static void ask(Cluster cluster, List<String> nodes) {
-        cluster.joinSeedNodes(nodes.stream().map(node -> address(cluster, node)).toList());
+        cluster.joinSeedNodes(nodes.stream().map(ListedNodes::address).toList());
     }
 
     private static String self(Cluster cluster) {
@@ -71,7 +61,7 @@ sealed interface Discovery {
         public String obstacles() {
             var found = seeds.stream()
                     .filter(seed -> !seed.equals(self(cluster)))
-                    .map(seed -> seed + " " + Ports.describe(address(cluster, seed)))
+                    .map(seed -> seed + " " + Ports.describe(ListedNodes.address(seed)))
                     .collect(Collectors.joining("; "));
             return "Seeds asked: " + (found.isEmpty() ? "none but itself" : found) + ". Only the first seed ("
                     + seeds.getFirst()
@@ -108,10 +98,7 @@ sealed interface Discovery {
             }
             nextRead = System.nanoTime() + READ_EVERY.toNanos();
             var entries = seat.entries();
-            var current = entries.stream()
-                    .filter(entry -> !entry.expired())
-                    .map(entry -> entry.node().address())
-                    .toList();
+            var current = ListedNodes.running(entries);
             if (current.isEmpty()) {
                 form(entries);
             } else if (!current.equals(holders)) {
@@ -124,8 +111,7 @@ sealed interface Discovery {
             var addresses =
                     expired.stream().map(entry -> entry.node().address()).toList();
             boolean mayRenew = System.nanoTime() - began < GRACE.toNanos()
-                    && others(addresses).stream()
-                            .anyMatch(node -> Ports.probe(address(cluster, node)) == Ports.State.OPEN);
+                    && others(addresses).stream().anyMatch(ListedNodes::listens);
             if (!mayRenew && seat.take(cluster)) {
                 cluster.join(cluster.selfAddress());
             }
@@ -147,15 +133,7 @@ sealed interface Discovery {
 
         @Override
         public String obstacles() {
-            var found = holders.stream()
-                    .map(node -> node + " "
-                            + (node.equals(self(cluster))
-                                    ? "is the address of this node, too"
-                                    : Ports.describe(address(cluster, node))))
-                    .collect(Collectors.joining("; "));
-            return "The store lists these running nodes: " + (found.isEmpty() ? "none" : found)
-                    + ". Give each node a KONTOR_CLUSTER_HOST and KONTOR_CLUSTER_PORT at which the others reach it (the default,"
-                    + " 127.0.0.1, is for one machine), open that port in both directions, and use TLS on all nodes or on none";
+            return ListedNodes.obstacles(holders, self(cluster));
         }
     }
 }

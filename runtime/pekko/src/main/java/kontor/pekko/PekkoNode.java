@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A running node: the actor system, its shards, and the gateway. */
 public final class PekkoNode implements AutoCloseable {
+    static final String SYSTEM = "kontor";
     static final EntityTypeKey<Routed> KEY = EntityTypeKey.create(Routed.class, "kontor");
 
     /**
@@ -155,7 +156,7 @@ public final class PekkoNode implements AutoCloseable {
             LiveModel model, NodeSettings settings, @Nullable ClusterSettings cluster, @Nullable RosterSeat seat) {
         var setup = ActorSystemSetup.create(BootstrapSetup.create(SystemConfig.of(settings, cluster)), model);
         try {
-            return ActorSystem.create(Behaviors.empty(), "kontor", seat == null ? setup : setup.and(seat));
+            return ActorSystem.create(Behaviors.empty(), SYSTEM, seat == null ? setup : setup.and(seat));
         } catch (RemoteTransportException e) {
             var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
             throw new KontorException(

@@ -110,19 +110,21 @@ public final class RunCommand implements Callable<Integer> {
     private static void printBanner(KontorNode node, Businesses businesses) {
         var url = node.url();
         var madeUp = String.join(", ", node.config().http().madeUp());
+        var store = node.config().store();
         var hints = businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND;
         System.out.println("""
 
                 Kontor runs at %1$s
                 Data folder:   %2$s
-                %4$s%5$s
+                %6$s%4$s%5$s
                 Try:
                 %3$s""".formatted(
                 url,
                 node.config().data().toAbsolutePath().normalize(),
                 (node.isPaused() ? WHILE_PAUSED : hints).replace("URL", url),
                 madeUp.isEmpty() ? "" : "Simulated:     " + madeUp + " (KONTOR_ENV=production refuses them)\n",
-                node.isPaused() ? "Paused:        no rule, schedule or delivery runs until ./kontor resume\n" : ""));
+                node.isPaused() ? "Paused:        no rule, schedule or delivery runs until ./kontor resume\n" : "",
+                store.shared() ? "Store:         " + store.place() + "\n" : ""));
         System.out.flush();
     }
 }

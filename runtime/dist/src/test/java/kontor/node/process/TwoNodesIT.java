@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Json;
+import kontor.testkit.FreePorts;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +53,7 @@ class TwoNodesIT {
 
     private Map<String, String> store() {
         var url = server.url(database) + "?user=" + PostgresServer.USER + "&password=" + server.password();
-        return Map.of("KONTOR_STORE", "postgres", "KONTOR_POSTGRES_URL", url);
+        return Map.of("KONTOR_POSTGRES_URL", url);
     }
 
     private NodeProcess launch(String name) throws IOException {
@@ -124,6 +125,7 @@ class TwoNodesIT {
         var other = launch("other");
         areOneCluster(one, other);
         serves(one);
+        assertThat(one.log()).containsPattern("Store: +schema kontor of").doesNotContain(server.password());
 
         one.kill();
         servesAlone(other);
@@ -140,6 +142,24 @@ class TwoNodesIT {
         other.relaunch();
         areOneCluster(one, other);
         serves(other);
+    }
+
+    @Test
+    void aNodeThatReachesNoListedOneExitsAndDeploysNothing() throws IOException, SQLException {
+        Files.writeString(
+                folder.resolve("kontor.conf"), "kontor { shards = " + SHARDS + ", cluster.join-within = 1 second }");
+        var environment = new HashMap<>(store());
+        environment.put("KONTOR_CONF", folder.resolve("kontor.conf").toString());
+        NodeProcess.command(folder, environment, List.of("schema"));
+        var away = "127.0.0.1:" + FreePorts.one();
+        server.execute(database, "INSERT INTO kontor.member VALUES ('" + away + "', 1, 'infinity')");
+
+        var node = launch("stranger");
+        await(() -> !node.isAlive());
+
+        assertThat(node.stop()).isNotZero();
+        assertThat(node.log())
+                .contains("KON-1205", "has deployed nothing", away + " cannot be connected to", "another cluster");
     }
 
     @Test
