@@ -52,7 +52,8 @@ class RoleLeaksTest {
                         answered.add(target.split("/", -1)[1]);
                     }
                 }));
-        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks");
+        // The link of a task is its own credential.
+        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide");
     }
 
     @Test

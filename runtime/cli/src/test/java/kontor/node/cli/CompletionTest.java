@@ -67,7 +67,7 @@ class CompletionTest {
     @ValueSource(strings = {"kontor", "./kontor", "/opt/kontor/bin/kontor"})
     void commandsAreCompleted(String kontor) throws Exception {
         assertThat(offered(kontor, "his")).containsExactly("history");
-        assertThat(offered(kontor, "re")).containsExactlyInAnyOrder("replay", "retry", "rebuild");
+        assertThat(offered(kontor, "re")).containsExactlyInAnyOrder("replay", "retry", "rebuild", "restore", "resume");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import kontor.examples.saas.AcmeAnalytics;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
 import kontor.node.access.Caller;
+import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +46,7 @@ class MonitoringTest {
 
     private static final String DOUBLED = "kontor_store_store_";
 
-    private static List<String> ofBackup = List.of();
+    private static List<String> ofOtherNodes = List.of();
 
     private final Client node;
     private final Map<String, Set<String>> labels = new HashMap<>();
@@ -55,14 +57,22 @@ class MonitoringTest {
     }
 
     @BeforeAll
-    static void scrapeANodeWithABackup(@TempDir Path place) {
-        try (var node = TestNode.start(null, Map.of("KONTOR_BACKUP_TO", place.toString()), AcmeAnalytics.class)) {
-            ofBackup = new Caller(node.url(), "")
-                    .get("/metrics")
-                    .text()
-                    .lines()
-                    .filter(line -> line.contains("kontor_store_backup_"))
-                    .toList();
+    static void scrapeANodeWithABackupAndOneOnPostgres(@TempDir Path place) throws SQLException {
+        var postgres = PostgresServer.shared();
+        ofOtherNodes = Stream.concat(
+                        scrape("KONTOR_BACKUP_TO", place.toString())
+                                .filter(line -> line.contains("kontor_store_backup_")),
+                        scrape(
+                                        "KONTOR_POSTGRES_URL",
+                                        postgres.url(postgres.newDatabase()) + "?user=" + PostgresServer.USER
+                                                + "&password=" + postgres.password())
+                                .filter(line -> line.contains("kontor_store_")))
+                .toList();
+    }
+
+    private static Stream<String> scrape(String variable, String value) {
+        try (var node = TestNode.start(null, Map.of(variable, value), AcmeAnalytics.class)) {
+            return new Caller(node.url(), "").get("/metrics").text().lines();
         }
     }
 
@@ -73,7 +83,7 @@ class MonitoringTest {
         System.gc();
         var metrics = Client.eventually(
                 () -> node.get("/metrics"), answer -> answer.text().contains("jvm_gc_pause_seconds_sum"));
-        Stream.concat(metrics.text().lines(), ofBackup.stream()).forEach(line -> {
+        Stream.concat(metrics.text().lines(), ofOtherNodes.stream()).forEach(line -> {
             var type = TYPE.matcher(line);
             var sample = SAMPLE.matcher(line);
             if (type.matches()) {

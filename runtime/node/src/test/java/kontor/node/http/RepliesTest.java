@@ -105,6 +105,7 @@ class RepliesTest {
         schedules();
         keys();
         subscriptions();
+        files();
         var plain = "/rules /figures /cluster /releases /verify /health/alive /health/ready /auth /auth/me /roles";
         Stream.of(plain.split(" ")).forEach(RepliesTest::get);
         get("/pause");
@@ -115,6 +116,14 @@ class RepliesTest {
         post("/mcp", "{'jsonrpc':'2.0','id':'a','method':'tools/call','params':{'name':'nothing'}}");
 
         assertThat(schemas.unchecked()).isEmpty();
+    }
+
+    private static void files() {
+        var id = post("/files?name=note.txt", "Hello", "Content-Type", "text/plain")
+                .path("id")
+                .asText();
+        get("/files/{id=" + id + "}/about");
+        post("/files/{id=" + id + "}/links", "");
     }
 
     private static void messages() {
