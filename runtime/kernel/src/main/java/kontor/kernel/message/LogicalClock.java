@@ -25,7 +25,9 @@ public final class LogicalClock {
 
     /** Continues after the newest stamps in a store. */
     public CompletionStage<Void> resume(Store store) {
-        return store.messages(null, null, NEWEST, null)
+        // Not decrypted, because one lost key must not keep a node from starting.
+        return store.asStored()
+                .messages(null, null, NEWEST, null)
                 .thenAccept(page ->
                         page.items().forEach(logged -> observe(logged.message().accepted())));
     }
