@@ -1,12 +1,14 @@
 package kontor.node.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 import kontor.kernel.model.Json;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
+import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.CarriedFiles;
 import kontor.node.move.NodePresence;
@@ -17,6 +19,7 @@ import kontor.store.cut.Archives;
 import kontor.store.cut.ClusterBackup;
 import kontor.store.personal.KeyMirror;
 import kontor.store.place.Place;
+import kontor.store.place.Places;
 
 /** The backup of a shared store, for {@code ./kontor backup}. */
 record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
@@ -31,7 +34,7 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
             // The archive of a half-filled or abandoned store would be the newest, and in time replace all good ones.
             NodePresence.requireUnmarked(store);
             NodePresence.requireNoOlderNode(store, Code.NO_CONSISTENT_CUT, progress::done);
-            var files = new CarriedFiles(store, config.personalKeys(), Path.of(System.getProperty("java.io.tmpdir")));
+            var files = new CarriedFiles(store, config.personalKeys(), spool());
             var copies = new BackedUpFiles(place);
             Runnable beside = () -> {
                 files.copy(() -> CarriedFiles.placeOf(config), copies::place).ifPresent(progress::done);
@@ -46,10 +49,28 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
                             retention)
                     .make(beside, progress::update, notice -> progress.done(Text.plain(notice)));
             files.prune(copies, Instant.now(), retention);
+            if (!isKnownToNodes() && keys.hasKeys()) {
+                progress.done(
+                        Code.FORGETTING_NOT_IN_BACKUP + " this place is not backup.to, so a person who is forgotten"
+                                + " stays in it until the next backup into it; set backup.to on the nodes and here");
+            }
             return json ? json(result) : text(result);
         } finally {
             progress.clear();
         }
+    }
+
+    // A container's temporary folder may be smaller than a file. The machine of a backup may have no data folder.
+    private Path spool() {
+        return Files.isWritable(config.data())
+                ? FilesSection.spool(config)
+                : Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    private boolean isKnownToNodes() {
+        return Places.ofBackup(config.source())
+                .filter(configured -> configured.address().equals(place.address()))
+                .isPresent();
     }
 
     private String json(ClusterBackup.Result result) {

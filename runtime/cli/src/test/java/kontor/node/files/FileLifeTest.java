@@ -241,6 +241,62 @@ final class FileLifeTest {
         assertThat(names(restored.home.resolve("data/files"))).contains(later);
     }
 
+    private Site onPostgres(String name, String more) throws Exception {
+        var server = PostgresServer.shared();
+        var url = server.url(server.newDatabase()) + "?user=" + PostgresServer.USER + "&password=" + server.password();
+        return site(
+                name,
+                "store { kind = postgres, postgres.url = \"%s\" }, files.place = \"%s\"\n%s"
+                        .formatted(url, folder.resolve(name + "/shared"), more));
+    }
+
+    @Test
+    void filesKeysAndASleeperMoveToPostgresAreRestoredInAnotherDatabaseAndMoveBack() throws Exception {
+        var source = site("source", "");
+        String ada;
+        String sleeper;
+        try (var stage = source.start()) {
+            ada = portrait(stage, "ada");
+            var order = "{'id':'p','file':'%s'}".formatted(visitor(stage).upload("sleeping"));
+            sleeper = stage.operator().send("Album.print", order);
+            stage.operator().awaitState(sleeper, "sleeping");
+        }
+        var archives = folder.resolve("archives");
+        var cluster = onPostgres("cluster", "backup.to = \"" + archives + "\"");
+        source.run("move", "--to", cluster.conf());
+        String bob;
+        try (var stage = cluster.start()) {
+            bob = portrait(stage, "bob");
+            var job = Files.createDirectory(folder.resolve("job"));
+            assertThat(cluster.run("backup", "--data", job))
+                    .contains("writes waited")
+                    .doesNotContain("KON-");
+            assertThat(job.resolve("files-spool")).as("the way of the files").isEmptyDirectory();
+            assertThat(cluster.run("backup", folder.resolve("elsewhere"))).contains("KON-3704", "not backup.to");
+            visitor(stage).json("POST", "/db/Guest/ada/forget", "");
+            await(() -> names(archives.resolve("files")), names -> !names.contains(ada));
+        }
+
+        var restored = onPostgres("restored", "");
+        assertThat(restored.run("restore", "--from", archives))
+                .contains("are intact")
+                .doesNotContain("KON-");
+        var last = site("last", "");
+        assertThat(restored.run("move", "--to", last.conf())).doesNotContain("KON-", "fault");
+
+        try (var stage = last.start()) {
+            assertThat(visitor(stage).get("/files/" + ada).refusal()).isEqualTo("410 KON-1801");
+            assertThat(visitor(stage).get("/files/" + bob).bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("the face of bob");
+            assertThat(stage.operator().get("/pause").path("paused").asBoolean())
+                    .isTrue();
+            stage.operator().write("POST", "/resume", "");
+            stage.operator().finish(sleeper);
+            assertThat(visitor(stage).get("/db/Album/p").at("/state/note")).isEqualTo("note.txt: sleeping");
+        }
+    }
+
     @Test
     void twoNodesOnPostgresShareFilesLinksAndForgetting() throws Exception {
         var server = PostgresServer.shared();

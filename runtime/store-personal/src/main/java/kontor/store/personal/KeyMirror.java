@@ -111,6 +111,11 @@ public final class KeyMirror implements AutoCloseable {
         }
     }
 
+    /** Whether a flush has found keys. */
+    public boolean hasKeys() {
+        return hasSeenKeys;
+    }
+
     /** Flushes every second until the mirror is closed, for a node that ships nothing else. */
     public synchronized void keepUp() {
         timer = Executors.newSingleThreadScheduledExecutor(
