@@ -138,9 +138,10 @@ final class ForgettingInBackupTest {
         }
 
         var data = folder.resolve("first/data").toString();
+        Files.createDirectory(folder.resolve("first/data/sql"));
         assertThat(command("doctor", "--data", data, "--business", jar.toString())
                         .out())
-                .contains("without a master key", "KONTOR_PERSONAL_MASTER_KEY");
+                .contains("without a master key", "KONTOR_PERSONAL_MASTER_KEY", "lacks the embedded databases");
         assertThat(command("backup", "--verify").exit()).isZero();
 
         Files.delete(key(backup, "bob"));

@@ -296,7 +296,7 @@ public final class Move {
         copyStoredFiles();
         for (var name : sql.copy()) {
             listener.say("the embedded database '" + name + "' of api.sql is in "
-                    + to.data().resolve("sql")
+                    + SqlFiles.folderIn(to.data())
                     + (target.shared()
                             ? ". Nodes cannot share it: in production, load it into a database server and configure"
                                     + " kontor.sql." + name

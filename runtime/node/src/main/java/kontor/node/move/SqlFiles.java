@@ -10,8 +10,13 @@ import kontor.sdk.spi.Code;
 import kontor.store.files.PrivateFiles;
 
 /** The embedded databases of {@code api.sql}, in the data folders of a source and a target. */
-record SqlFiles(Path source, Path target) {
+public record SqlFiles(Path source, Path target) {
     private static final String FOLDER = "sql";
+
+    /** Returns the folder of these databases in a data folder. */
+    public static Path folderIn(Path data) {
+        return data.resolve(FOLDER);
+    }
 
     private List<Path> files() throws IOException {
         var folder = source.resolve(FOLDER);

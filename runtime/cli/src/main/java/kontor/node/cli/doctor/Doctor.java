@@ -14,6 +14,7 @@ import kontor.node.Businesses;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.SqlFiles;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
 import kontor.store.files.PrivateFiles;
@@ -66,6 +67,13 @@ public final class Doctor {
         }
         if (config.site().backup() != null) {
             config.store().continuousBackup().ifPresent(backup -> checks.add(backup.examine(config.site())));
+            var databases = SqlFiles.folderIn(config.data());
+            if (Files.isDirectory(databases)) {
+                checks.add(Diagnosis.note(
+                        "backup of api.sql",
+                        "the backup lacks the embedded databases in " + databases,
+                        "copy each with sqlite3 FILE \".backup COPY\", or configure a server as kontor.sql.NAME"));
+            }
         }
         checks.add(PortCheck.of(config.http()));
         return checks;
