@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.Restoration.Result;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
@@ -33,16 +34,18 @@ final class ArchiveRestoration {
     private final Place place;
     private final Archives archives;
     private final Path work;
+    private final OnDamage onDamage;
     private final Progress progress;
     private final Restoration steps;
 
-    ArchiveRestoration(NodeConfig config, Place place, Path work, PrintWriter err) {
+    ArchiveRestoration(NodeConfig config, Place place, Path work, OnDamage onDamage, PrintWriter err) {
         this.config = config;
         this.place = place;
         this.archives = new Archives(place);
         this.work = work;
+        this.onDamage = onDamage;
         this.progress = new Progress(err);
-        this.steps = new Restoration(config, place, work, err);
+        this.steps = new Restoration(config, place, work, onDamage, err);
     }
 
     /** Whether an archive is the best that a place has for a moment. A store that was moved may have left both kinds of backup. */
@@ -64,7 +67,7 @@ final class ArchiveRestoration {
         return NodeConfig.load(null, Map.of()).store();
     }
 
-    /** Fills a shared store, or builds a node's in {@link Restoration#folder}. Unless the result has problems, a node can start on it. */
+    /** Fills a shared store, or builds a node's in {@link Restoration#folder}. A node can start on it if the result is accepted. */
     Result restore(@Nullable Instant at) throws IOException {
         boolean shared = config.store().shared();
         var keys = shared ? config.personalKeys() : steps.keysOfNode();
@@ -74,7 +77,7 @@ final class ArchiveRestoration {
                 var filling = Filling.of(config, store, manifest.shards())) {
             fill(filling, manifest);
             var result = check(store, manifest, keys, steps::restoreFiles);
-            if (result.problems().isEmpty()) {
+            if (onDamage.accepts(result)) {
                 pause(store, result, manifest);
                 filling.allowStart();
             }

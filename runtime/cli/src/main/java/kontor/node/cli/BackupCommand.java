@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TimeFormat;
@@ -54,7 +55,7 @@ final class BackupCommand extends BaseCommand {
                     "The file to create; it must not exist. For a cluster: the place. With --verify: the same as --from.")
     private @Nullable String target;
 
-    @Option(names = "--verify", description = "Check the continuous backup instead.")
+    @Option(names = "--verify", description = "Check the continuous or a cluster's backup instead.")
     private boolean verify;
 
     @Option(names = "--from", paramLabel = "PLACE", description = "The backup to verify. By default backup.to.")
@@ -108,8 +109,8 @@ final class BackupCommand extends BaseCommand {
         var result = ScratchFolder.use(
                 config,
                 scratch -> ArchiveRestoration.applies(config, place, null)
-                        ? new ArchiveRestoration(config, place, scratch, err()).rehearse()
-                        : new Restoration(config, place, scratch, err()).rehearse());
+                        ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse()
+                        : new Restoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse());
         var problems = result.problems();
         var moment = result.restored().moment();
         var isStale = newerThan != null && moment.isBefore(newerThan);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.Businesses;
 import kontor.node.cli.terminal.Progress;
@@ -40,26 +41,42 @@ final class Restoration {
     private final NodeConfig config;
     private final Place place;
     private final Path work;
+    private final OnDamage onDamage;
     private final Progress progress;
+
+    /** The fate of a store that fails its verification. */
+    enum OnDamage {
+        REFUSE,
+        ACCEPT;
+
+        /** Whether a node may start on a restored store. */
+        boolean accepts(Result result) {
+            return this == ACCEPT || result.problems().isEmpty();
+        }
+    }
 
     /**
      * A restored store.
      *
-     * @param problems the reasons why it must not be used
+     * @param problems the faults that its verification has found
      * @param remarks what its owner should know
      */
     record Result(Restored restored, long entities, List<String> problems, List<String> remarks) {
         String verdict() {
+            if (!problems.isEmpty()) {
+                return "it has the damage that is named above";
+            }
             return entities == 1
                     ? "1 entity and its history are intact"
                     : String.format(Locale.ROOT, "%,d entities and their histories are intact", entities);
         }
     }
 
-    Restoration(NodeConfig config, Place place, Path work, PrintWriter err) {
+    Restoration(NodeConfig config, Place place, Path work, OnDamage onDamage, PrintWriter err) {
         this.config = config;
         this.place = place;
         this.work = work;
+        this.onDamage = onDamage;
         this.progress = new Progress(err);
     }
 
@@ -83,12 +100,12 @@ final class Restoration {
         return work.resolve("store");
     }
 
-    /** Builds a store for a node to start on. */
+    /** Builds a store, on which a node can start if the result is accepted. */
     Result restore(@Nullable Instant at) throws IOException {
         try {
             var keys = keysOfNode();
             var result = check(build(at, keys), keys, this::restoreFiles);
-            if (result.problems().isEmpty()) {
+            if (onDamage.accepts(result)) {
                 result.remarks().addAll(pause(result.restored()));
             }
             return result;
@@ -172,7 +189,7 @@ final class Restoration {
 
     /** Copies the files back. A missing one must not cost the whole store. */
     void restoreFiles(CarriedFiles files, Result result) {
-        if (result.problems().isEmpty()) {
+        if (onDamage.accepts(result)) {
             progress.update("copying the files");
             files.copy(new BackedUpFiles(place)::place, this::filesOfNode).ifPresent(result.remarks()::add);
         }
@@ -200,8 +217,26 @@ final class Restoration {
         if (!restoredKeys.summary().isEmpty()) {
             remarks.add(restoredKeys.summary());
         }
-        var model = DeployedModel.of(
-                store, Files.createDirectories(work.resolve("jars")), () -> Businesses.load(config.businesses()));
+        var problems = new ArrayList<>(restoredKeys.problems());
+        long entities = verify(store, problems, remarks);
+        var result = new Result(restored, entities, problems, remarks);
+        files.run(new CarriedFiles(store, keys, work.resolve("files-spool")), result);
+        return result;
+    }
+
+    /** Returns the number of entities that it has verified. */
+    private long verify(JournalStore store, List<String> problems, List<String> remarks) throws IOException {
+        Model model;
+        try {
+            model = DeployedModel.of(
+                    store, Files.createDirectories(work.resolve("jars")), () -> Businesses.load(config.businesses()));
+        } catch (KontorException e) {
+            if (!DeployedModel.cannotBeLoaded(e)) {
+                throw e;
+            }
+            problems.add("no history is verified, because the businesses cannot be loaded: " + e);
+            return 0;
+        }
         var unknown = await(store.storedNouns()).stream()
                 .filter(name -> model.noun(name) == null)
                 .toList();
@@ -210,14 +245,11 @@ final class Restoration {
         }
         store.adopt(StoredNouns.of(model));
         var entities = new long[1];
-        var problems = new ArrayList<>(await(store.verify(count -> {
+        problems.addAll(await(store.verify(count -> {
             entities[0] = count;
             progress.update("verifying: " + String.format(Locale.ROOT, "%,d entities", count));
         })));
-        problems.addAll(restoredKeys.problems());
-        var result = new Result(restored, entities[0], problems, remarks);
-        files.run(new CarriedFiles(store, keys, work.resolve("files-spool")), result);
-        return result;
+        return entities[0];
     }
 
     private JournalStore open(Path folder, Restored restored) {

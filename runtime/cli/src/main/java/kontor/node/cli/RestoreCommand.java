@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.io.IOException;
 import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Restores a continuous backup. */
+/** Restores a continuous backup, or a cluster's. */
 @Command(
         name = "restore",
         description = {
@@ -49,7 +50,13 @@ final class RestoreCommand extends BaseCommand {
                             + " such as 15m. By default the newest.")
     private @Nullable Instant at;
 
-    @Option(names = "--json", description = "Print a JSON object with data, moment, timeline and entities.")
+    @Option(
+            names = "--accept-damage",
+            description =
+                    "Keep a store that fails its verification, as with a broken history or a missing key of a person.")
+    private boolean acceptDamage;
+
+    @Option(names = "--json", description = "Print a JSON object with data, moment, timeline, entities and problems.")
     private boolean json;
 
     @Override
@@ -74,17 +81,11 @@ final class RestoreCommand extends BaseCommand {
         var _ = Restoration.backupOf(config);
         var data = config.data().toAbsolutePath().normalize();
         try (var target = new RestoreFolder(data)) {
-            var restoration = new Restoration(config, place, target.work(), err());
+            var restoration = new Restoration(config, place, target.work(), onDamage(), err());
             var result = archived
-                    ? new ArchiveRestoration(config, place, target.work(), err()).restore(at)
+                    ? new ArchiveRestoration(config, place, target.work(), onDamage(), err()).restore(at)
                     : restoration.restore(at);
-            if (!result.problems().isEmpty()) {
-                result.problems().forEach(problem -> err().println(Text.plain(problem)));
-                throw new KontorException(
-                        Code.BACKUP_DAMAGED,
-                        "the store of " + result.restored().moment() + " fails its verification, and " + data
-                                + " is left empty; put back what is named above, or restore an earlier moment with --at");
-            }
+            requireAccepted(result, data + " is left empty; put back what is named above, or");
             target.complete(restoration.folder());
             print(data.toString(), result);
             return ExitCode.OK;
@@ -92,16 +93,25 @@ final class RestoreCommand extends BaseCommand {
     }
 
     private int restoreShared(NodeConfig config, Place place) {
-        var result = ScratchFolder.use(config, work -> new ArchiveRestoration(config, place, work, err()).restore(at));
-        if (!result.problems().isEmpty()) {
-            result.problems().forEach(problem -> err().println(Text.plain(problem)));
-            throw new KontorException(
-                    Code.BACKUP_DAMAGED,
-                    "the store of " + result.restored().moment() + " fails its verification, and no node starts on "
-                            + config.store().place() + "; drop it, and restore an earlier moment with --at");
-        }
+        var result = ScratchFolder.use(
+                config, work -> new ArchiveRestoration(config, place, work, onDamage(), err()).restore(at));
+        requireAccepted(result, "no node starts on " + config.store().place() + "; drop it, and");
         print(config.store().place(), result);
         return ExitCode.OK;
+    }
+
+    private OnDamage onDamage() {
+        return acceptDamage ? OnDamage.ACCEPT : OnDamage.REFUSE;
+    }
+
+    private void requireAccepted(Restoration.Result result, String otherwise) {
+        result.problems().forEach(problem -> err().println(Text.plain(problem)));
+        if (!onDamage().accepts(result)) {
+            throw new KontorException(
+                    Code.BACKUP_DAMAGED,
+                    "the store of " + result.restored().moment() + " fails its verification, and " + otherwise
+                            + " restore an earlier moment with --at, or this one as it is with --accept-damage");
+        }
     }
 
     private void print(String data, Restoration.Result result) {
@@ -112,7 +122,8 @@ final class RestoreCommand extends BaseCommand {
                                         .put("data", data)
                                         .put("moment", restored.moment().toString())
                                         .put("timeline", restored.timeline())
-                                        .put("entities", result.entities()))
+                                        .put("entities", result.entities())
+                                        .set("problems", Json.of(result.problems())))
                                 : Text.plain(data) + " is restored to " + restored.moment() + " ("
                                         + (restored.timeline() == 0 ? "an archive" : "timeline " + restored.timeline())
                                         + (restored.isNewest() ? ", the newest state" : "") + "); " + result.verdict());

@@ -136,9 +136,7 @@ public final class Filling implements ItemSink, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (KontorException e) {
-            if (!Code.Area.BUSINESS.has(e.code())
-                    && !Code.BUSINESS_NOT_LOADED.is(e.code())
-                    && !Code.RELEASE_NOT_LOADED.is(e.code())) {
+            if (!DeployedModel.cannotBeLoaded(e)) {
                 throw e;
             }
             notes.accept("the businesses could not be loaded (" + e + "). All data is copied, and the first node"

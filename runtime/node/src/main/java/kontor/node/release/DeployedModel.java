@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import kontor.kernel.model.Model;
 import kontor.node.Businesses;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 
 /** Loads the model that a store's rows were written with, for commands that inspect them unchanged. */
@@ -25,5 +27,12 @@ public final class DeployedModel {
                 .orElseGet(otherwise);
         var candidate = new Candidate(businesses);
         return releases.model(candidate.id, candidate.code, catalog);
+    }
+
+    /** Whether a refusal of {@link #of} is about the businesses, rather than about the store. */
+    public static boolean cannotBeLoaded(KontorException refusal) {
+        return Code.Area.BUSINESS.has(refusal.code())
+                || Code.BUSINESS_NOT_LOADED.is(refusal.code())
+                || Code.RELEASE_NOT_LOADED.is(refusal.code());
     }
 }
