@@ -48,27 +48,29 @@ public final class Workshop implements Business {
     });
 
     final Rule bill = on($.Repair.finished, done -> {
-        var repair = db.get($.Repair, done.repair());
-        var today = LocalDate.ofInstant(now(), ZURICH);
-        var items = List.of(
-                new Invoice.Item("Arbeit", done.labour(), null).taxed(VAT),
-                new Invoice.Item("Material", done.parts(), null).taxed(VAT));
-        var invoice = send(
-                $.Invoice.create,
-                Invoice.Create.of(repair.id(), "CHF", items)
-                        .withPrices(Invoice.Prices.NET)
-                        .roundedTo("0.05")
-                        .inSeries("RE-" + today.getYear()));
-        var pdf = step(
-                "print",
-                StoredFile.class,
-                _ -> StoredFile.create(invoice.reference() + ".pdf", "application/pdf", InvoicePdf.of(invoice, today)));
-        db.update($.Repair, repair.id(), $.Repair.invoice.to(pdf));
-        send(
-                $.Email.send,
-                Mail.to(repair.email(), "invoice", invoice)
-                        .with("due", today.plusDays(30))
-                        .forReader(SWISS, ZURICH)
-                        .attach(pdf));
-    });
+                var repair = db.get($.Repair, done.repair());
+                var today = LocalDate.ofInstant(now(), ZURICH);
+                var items = List.of(
+                        new Invoice.Item("Arbeit", done.labour(), null).taxed(VAT),
+                        new Invoice.Item("Material", done.parts(), null).taxed(VAT));
+                var invoice = send(
+                        $.Invoice.create,
+                        Invoice.Create.of(repair.id(), "CHF", items)
+                                .withPrices(Invoice.Prices.NET)
+                                .roundedTo("0.05")
+                                .inSeries("RE-" + today.getYear()));
+                var pdf = step(
+                        "print",
+                        StoredFile.class,
+                        _ -> StoredFile.create(
+                                invoice.reference() + ".pdf", "application/pdf", InvoicePdf.of(invoice, today)));
+                db.update($.Repair, repair.id(), $.Repair.invoice.to(pdf));
+                send(
+                        $.Email.send,
+                        Mail.to(repair.email(), "invoice", invoice)
+                                .with("due", today.plusDays(30))
+                                .forReader(SWISS, ZURICH)
+                                .attach(pdf));
+            })
+            .parallel();
 }
