@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor export --runs Account --out runs.ndjson",
             "  ./kontor export Account --xlsx --out accounts.xlsx",
             "  ./kontor export Account --csv > accounts.csv",
-            "  ./kontor export Account --csv --separator ; --decimal , --encoding utf-8-bom --out accounts.csv"
+            "  ./kontor export Account --csv --separator ';' --decimal , --encoding utf-8-bom --out all.csv"
         })
 final class ExportCommand extends NodeCommand {
     @Parameters(arity = "0..*", paramLabel = "NOUN", description = "The nouns; all by default.")

@@ -107,11 +107,17 @@ public final class RunCommand implements Callable<Integer> {
         return port.applyTo(folder.config().withLostRules(allowLostRules));
     }
 
+    /** Returns requests to try. Those of the example fit no other business, even if it has the same verb. */
+    static String hints(Businesses businesses) {
+        var isExample = businesses.code().model().businesses().contains("Acme Analytics");
+        return isExample && businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND;
+    }
+
     private static void printBanner(KontorNode node, Businesses businesses) {
         var url = node.url();
         var madeUp = String.join(", ", node.config().http().madeUp());
         var store = node.config().store();
-        var hints = businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND;
+        var hints = hints(businesses);
         System.out.println("""
 
                 Kontor runs at %1$s
