@@ -588,6 +588,13 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
         <version>${japicmp.version}</version>
+        <exclusions>
+          <!-- For its reports as XML. That version would displace the one that mail needs. -->
+          <exclusion>
+            <groupId>jakarta.activation</groupId>
+            <artifactId>jakarta.activation-api</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.icegreen</groupId>
