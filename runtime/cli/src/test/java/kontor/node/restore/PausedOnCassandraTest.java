@@ -65,7 +65,7 @@ final class PausedOnCassandraTest {
                 AfterRestore.record(store, empty, Instant.EPOCH);
                 var pause = new StoredPause(store, Instant::now);
                 assertThat(pause.state().paused()).isTrue();
-                assertThat(pause.abandoned(0, 100).page().items()).isNotEmpty();
+                assertThat(pause.abandoned(0, 100).items()).isNotEmpty();
             }
         }
     }

@@ -3,7 +3,6 @@ package kontor.kernel.port;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
-import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunState;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,7 @@ public interface NodePause {
 
         @Override
         public Listing abandoned(long after, int limit) {
-            return new Listing(null, new Page<>(List.of(), null));
+            return new Listing(null, List.of(), null);
         }
     };
 
@@ -58,8 +57,11 @@ public interface NodePause {
         RESTORE
     }
 
-    /** A page of the list; {@code restore} is null if no restore has left one. */
-    record Listing(@Nullable Restore restore, Page<Item> page) {}
+    /** A page of the list; {@code restore} is null if no restore has left one, and {@code cursor} on the last page. */
+    record Listing(
+            @Nullable Restore restore,
+            List<Item> items,
+            @Nullable String cursor) {}
 
     /**
      * A restore.

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import kontor.kernel.file.FileStore;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Resources;
@@ -49,13 +50,16 @@ public final class OwnCode extends InsideStep {
             Model code,
             String key,
             @Nullable Duration timeout,
-            Provisions given,
+            Settings settings,
+            Secrets secrets,
+            Resources resources,
+            FileStore files,
             Instant began) {
         this.began = began;
-        this.settings = given.settings();
-        this.secrets = given.secrets();
-        this.resources = given.resources().lease(code);
-        this.files = new FilesOfStep(given.files(), key);
+        this.settings = settings;
+        this.secrets = secrets;
+        this.resources = resources.lease(code);
+        this.files = new FilesOfStep(files, key);
         this.step = step;
         this.work = work;
         this.run = run;

@@ -132,8 +132,18 @@ final class OwnSteps {
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
         var given = host.provisions();
-        var code =
-                new OwnCode(step, work, steps.runId(), steps.code(), tried.key(), timeout(step), given, tried.began());
+        var code = new OwnCode(
+                step,
+                work,
+                steps.runId(),
+                steps.code(),
+                tried.key(),
+                timeout(step),
+                given.settings(),
+                given.secrets(),
+                given.resources(),
+                given.files(),
+                tried.began());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
         return switch (host.execute(code)) {

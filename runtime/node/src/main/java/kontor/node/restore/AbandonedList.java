@@ -49,12 +49,11 @@ final class AbandonedList {
     Listing read(long after, int limit) {
         var head = head();
         if (head == null) {
-            return new Listing(null, new Page<>(List.of(), null));
+            return new Listing(null, List.of(), null);
         }
         var page = rows(head, after, limit);
         return new Listing(
-                head.restore(),
-                new Page<>(page.items().stream().map(this::shown).toList(), page.cursor()));
+                head.restore(), page.items().stream().map(this::shown).toList(), page.cursor());
     }
 
     /** Returns the rows in their order; a page at a time is in memory. */

@@ -71,7 +71,6 @@ public final class PauseRoutes {
     private Reply abandoned(Call call) {
         var after = call.query().number("cursor", 0);
         var listing = pause.abandoned(after == null ? 0 : after, call.query().limit());
-        return Reply.json(
-                200, new Abandoned(listing.page().items(), listing.page().cursor(), listing.restore()));
+        return Reply.json(200, new Abandoned(listing.items(), listing.cursor(), listing.restore()));
     }
 }
