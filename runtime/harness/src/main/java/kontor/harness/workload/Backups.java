@@ -78,7 +78,7 @@ final class Backups {
                 Time.pause(POLL);
             }
             double seconds = Time.secondsSince(began);
-            var isWhole = child.output().contains("\"entities\":" + size + "}");
+            var isWhole = child.output().contains("\"entities\":" + size + ",\"problems\":[]");
             session.report.check(
                     build.name(), isWhole, isWhole ? Text.count(size, "row") + " verified" : child.output());
             return new Sample()
