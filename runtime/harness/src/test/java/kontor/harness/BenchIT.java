@@ -39,4 +39,13 @@ class BenchIT {
                 .satisfies(check -> assertThat(check.path("passed").asBoolean()).isTrue());
         assertThat(folder).isEmptyDirectory();
     }
+
+    @Test
+    void restoreVerifiesAllRowsOfBothBackups(@TempDir Path folder) {
+        var command = Command.run("restore", "--size=100", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out().lines().filter(line -> line.contains("100 rows verified")))
+                .hasSize(2);
+    }
 }
