@@ -32,12 +32,31 @@ class BenchIT {
                                 .as(figure)
                                 .isPositive();
                     }
+                    assertThat(line.at("/median/storedKilobytes").asDouble()).isPositive();
                 });
         assertThat(lines)
                 .filteredOn(line -> line.path("kind").asText().equals("check"))
                 .singleElement()
                 .satisfies(check -> assertThat(check.path("passed").asBoolean()).isTrue());
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void importCreatesAllRowsAndReportsTheBytesThatStayWithoutTheLogs(@TempDir Path folder) {
+        var command =
+                Command.run("import", "--json", "--size=500", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out()).contains("500 created and 500 stored", "500 unchanged and 500 stored");
+        var created = command.out()
+                .lines()
+                .map(Json::parse)
+                .filter(line -> line.path("case").asText().endsWith("all created"))
+                .findFirst()
+                .orElseThrow()
+                .path("median");
+        assertThat(created.path("storedKilobytes").asDouble()).isBetween(0.1, 8.0);
+        assertThat(created.path("commandCpuMicros").asDouble()).isPositive();
     }
 
     @Test

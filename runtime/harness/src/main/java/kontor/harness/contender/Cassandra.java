@@ -63,7 +63,7 @@ public final class Cassandra implements StoreServer {
                     Map.entry("KONTOR_CLUSTER_SEEDS", seeds));
             nodes.add(new Node(build, businesses, Folders.create(folder.resolve("node-" + port)), environment));
         }
-        return Kontor.of(build, nodes, process).counting(this::counters);
+        return Kontor.of(build, nodes, process).counting(this::counters, () -> server.compactedBytes(keyspace));
     }
 
     private Sample counters() {

@@ -27,6 +27,12 @@ public interface Contender extends AutoCloseable {
     /** The totals that it counts itself, of commits, fsyncs or allocation, in the units of their figures. */
     Sample counters();
 
+    /**
+     * The bytes that it keeps once it is idle, without logs and space that it will use again; NaN if unknown. This may compact
+     * its store, so it is not called between rounds.
+     */
+    double storedBytes();
+
     /** Durable increments, of the counter that {@code keys} gives for the number of a request. */
     Job track(LongUnaryOperator keys);
 

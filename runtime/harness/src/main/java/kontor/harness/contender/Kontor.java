@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -28,6 +29,7 @@ public final class Kontor implements Contender {
     private final List<Http> servers;
     private final @Nullable ProcessHandle store;
     private Supplier<Sample> storeCounters = Sample::new;
+    private DoubleSupplier storedBytes = () -> node().storedBytes();
 
     private Kontor(String name, String settings, List<Node> nodes, List<Http> servers, @Nullable ProcessHandle store) {
         this.name = name;
@@ -43,9 +45,10 @@ public final class Kontor implements Contender {
         return new Kontor(build.name(), build.settings(), nodes, servers, store);
     }
 
-    /** Adds the counters of a store that is a process of its own to those of the nodes. */
-    Kontor counting(Supplier<Sample> counters) {
+    /** Adds the counters of a store that is a process of its own to those of the nodes, and takes the size from it. */
+    Kontor counting(Supplier<Sample> counters, DoubleSupplier bytes) {
         storeCounters = counters;
+        storedBytes = bytes;
         return this;
     }
 
@@ -114,6 +117,11 @@ public final class Kontor implements Contender {
                 .with(Figure.COMMITS, metrics.sum("kontor_journal_records_total"));
         // Cassandra does not say how often it syncs.
         return store == null ? counters.with(Figure.FSYNCS, metrics.sum("kontor_store_store_commits")) : counters;
+    }
+
+    @Override
+    public double storedBytes() {
+        return nodes.isEmpty() ? Double.NaN : storedBytes.getAsDouble();
     }
 
     @Override

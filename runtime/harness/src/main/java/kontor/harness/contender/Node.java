@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import kontor.harness.load.Http;
 import kontor.harness.system.Child;
+import kontor.harness.system.Folders;
 import kontor.harness.system.Time;
 import kontor.testkit.FreePorts;
 
 /** The process of a node, started as people start it. It keeps its port and data when it is started again. */
 public final class Node implements AutoCloseable {
+    private final Build build;
     private final Path folder;
     private final List<String> command;
     private final Map<String, String> environment;
@@ -21,6 +23,7 @@ public final class Node implements AutoCloseable {
 
     /** Starts a node with its data and log in a folder, and waits until it is ready. */
     public Node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
+        this.build = build;
         this.folder = folder;
         this.environment = build.environment(environment);
         command = new ArrayList<>(build.command("run"));
@@ -71,6 +74,23 @@ public final class Node implements AutoCloseable {
         var jcmd = Child.JAVA_HOME.resolve("bin/jcmd").toString();
         Child.run("jcmd", folder, List.of(jcmd, Long.toString(handle().pid()), "GC.run"), Map.of());
         return Metrics.of(List.of(http)).sum("jvm_memory_used_bytes", "area=\"heap\"") / (1 << 20);
+    }
+
+    /** The pages in use of its embedded store, wherever they are yet, with its files and the keys of personal data. */
+    double storedBytes() {
+        var data = folder.resolve("data");
+        long pages = new Database("jdbc:sqlite:" + data.resolve("kontor.db").toUri() + "?mode=ro")
+                .number("SELECT (page_count - freelist_count) * page_size"
+                        + " FROM pragma_page_count, pragma_freelist_count, pragma_page_size");
+        return (double) pages + Folders.bytes(data.resolve("files")) + Folders.bytes(data.resolve("personal-keys"));
+    }
+
+    /** Runs a command of its installation that calls it, and returns the output. */
+    public String call(String name, String... arguments) {
+        var call = new ArrayList<>(build.command(name));
+        call.addAll(List.of(arguments));
+        call.addAll(List.of("--url", "http://127.0.0.1:" + http.address().getPort()));
+        return Child.run(name, folder, call, build.environment(Map.of()));
     }
 
     @Override

@@ -70,6 +70,11 @@ public final class Postgres implements Contender {
         return new Sample().with(Figure.COMMITS, metrics.sum("commits")).with(Figure.FSYNCS, metrics.sum("fsyncs"));
     }
 
+    @Override
+    public double storedBytes() {
+        return (double) server.storedBytes("public");
+    }
+
     private long count(String what) {
         return http.get("/count/" + what).asLong();
     }

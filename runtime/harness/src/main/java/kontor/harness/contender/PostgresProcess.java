@@ -84,6 +84,16 @@ final class PostgresProcess implements AutoCloseable {
         return "postgres://bench:" + password + "@127.0.0.1:" + port + "/postgres";
     }
 
+    /** The size of the tables and indexes in these schemas, after the dead versions of their rows have been removed. */
+    long storedBytes(String... schemas) {
+        var database =
+                new Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench&password=" + password);
+        var tables = " from pg_class where relkind = 'r' and relnamespace::regnamespace::text in ('"
+                + String.join("', '", schemas) + "')";
+        database.execute("vacuum full " + String.join(", ", database.execute("select oid::regclass" + tables)));
+        return database.number("select sum(pg_total_relation_size(oid))" + tables);
+    }
+
     String version() {
         var version = Pattern.compile("PostgreSQL [\\d.]+").matcher(server.output());
         return version.find() ? version.group() : "PostgreSQL";

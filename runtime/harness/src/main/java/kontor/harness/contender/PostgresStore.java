@@ -41,7 +41,7 @@ public final class PostgresStore implements StoreServer {
             nodes.add(new Node(build, businesses, Folders.create(folder.resolve("node-" + i)), environment));
         }
         var kontor = Kontor.of(build, nodes, server.handle());
-        return kontor.counting(() -> counters(kontor.metrics()));
+        return kontor.counting(() -> counters(kontor.metrics()), () -> server.storedBytes(schema));
     }
 
     private static Sample counters(Metrics metrics) {

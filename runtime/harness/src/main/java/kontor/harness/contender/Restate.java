@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import kontor.harness.load.Http;
 import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
@@ -28,11 +29,13 @@ public final class Restate implements Contender {
     private final boolean tuned;
     private final PeerProgram project;
     private final String version;
-    private final Child server;
+    private final Path data;
+    private final Supplier<Child> launch;
     private final Child program;
     private final Http ingress = Http.local(FreePorts.one());
     private final Http admin = Http.local(FreePorts.one());
     private final Http mails = Http.local(FreePorts.one());
+    private Child server;
 
     /** Installs the server from its npm package and builds the program, if necessary. */
     public static void prepare(Sources sources, Consumer<String> progress) {
@@ -68,9 +71,11 @@ public final class Restate implements Contender {
         var binary = binary(sources);
         version = Child.run("version", folder, List.of(binary, "--version"), Map.of())
                 .strip();
-        var data = folder.resolve("data").toString();
-        var command = List.of(binary, "--no-logo", "--node-name", "bench", "--base-dir", data);
-        server = Child.start("restate", folder, command, environment());
+        data = folder.resolve("data");
+        var command = List.of(binary, "--no-logo", "--node-name", "bench", "--base-dir", data.toString());
+        var environment = environment();
+        launch = () -> Child.start("restate", folder, command, environment);
+        server = launch.get();
         int port = FreePorts.one();
         program = project.start(folder, List.of(port, mails.address().getPort()), Map.of());
         program.awaitReady(() -> mails.answers("/mails"));
@@ -124,6 +129,20 @@ public final class Restate implements Contender {
     @Override
     public Sample counters() {
         return new Sample();
+    }
+
+    // The tables of its partitions, without its log. Their latest changes are in memory until the server stops.
+    @Override
+    public double storedBytes() {
+        server.close();
+        long bytes = Folders.tree(data.resolve("bench")).stream()
+                .filter(file -> file.toString().endsWith(".sst"))
+                .filter(file -> data.relativize(file).getName(1).toString().startsWith("db"))
+                .mapToLong(Folders::bytes)
+                .sum();
+        server = launch.get();
+        server.awaitReady(() -> admin.answers("/health") && ingress.answers("/Signup/ready"));
+        return (double) bytes;
     }
 
     private long state(String aggregate, String key) {

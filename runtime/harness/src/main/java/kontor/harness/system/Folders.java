@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Work on folders and files that fails with a {@link BenchException}. */
 public final class Folders {
@@ -49,6 +50,14 @@ public final class Folders {
         } catch (IOException e) {
             throw BenchException.failed(root + " cannot be read", e);
         }
+    }
+
+    /** The size of a file, or of all files in a folder. Files may come and go meanwhile. */
+    public static long bytes(Path path) {
+        var children = path.toFile().listFiles();
+        return children == null
+                ? path.toFile().length()
+                : Stream.of(children).mapToLong(one -> bytes(one.toPath())).sum();
     }
 
     /** Copies a file, or a folder with everything in it. */

@@ -34,12 +34,22 @@ public final class Usage {
                 : processorSeconds(stat);
     }
 
+    /** Processor time so far of the commands that this process has run to their end, in seconds. */
+    public static double endedCommandsSeconds() {
+        var stat = read(ProcessHandle.current(), "stat");
+        return stat.isEmpty() ? Double.NaN : seconds(stat, FIRST_TIME + TIMES / 2, TIMES / 2);
+    }
+
     static double processorSeconds(String stat) {
+        return seconds(stat, FIRST_TIME, TIMES);
+    }
+
+    private static double seconds(String stat, int first, int times) {
         // The name, in parentheses, may hold spaces and parentheses.
         var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return Stream.of(fields)
-                        .skip(FIRST_TIME)
-                        .limit(TIMES)
+                        .skip(first)
+                        .limit(times)
                         .mapToLong(Long::parseLong)
                         .sum()
                 / TICKS_A_SECOND;

@@ -1,5 +1,6 @@
 package kontor.harness.workload;
 
+import java.util.ArrayList;
 import java.util.List;
 import kontor.harness.contender.Contender;
 import kontor.harness.contender.Job;
@@ -21,6 +22,7 @@ final class Driver {
     private final Job job;
     private final LoadGenerator generator;
     private final long effectsBefore;
+    private final List<Sample> rounds = new ArrayList<>();
 
     Driver(Session session, Contender contender, Job job) {
         this.session = session;
@@ -57,7 +59,17 @@ final class Driver {
         }
         awaitDone();
         Meter.settle(contender);
-        return sample.with(meter.costs(outcome.succeeded()));
+        rounds.add(sample.with(meter.costs(outcome.succeeded())));
+        return sample;
+    }
+
+    /** Returns the last act of a workload: it gives all rounds the bytes that stay stored for one of the requests from now on. */
+    Runnable weighing() {
+        var scale = new Scale(contender);
+        return () -> {
+            var growth = scale.growth(generator.succeeded());
+            rounds.forEach(round -> round.with(growth));
+        };
     }
 
     /** Sends a load, and reports it as progress. */

@@ -60,13 +60,13 @@ public final class Options {
             names = "--store",
             split = ",",
             paramLabel = "STORE",
-            description = "of track, hot, the signups, soak and failover: embedded, postgres, cassandra")
+            description = "of track, hot, the signups, import, soak and failover: embedded, postgres, cassandra")
     private List<Store> stores = List.of();
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "rounds for each contender: 3; of sleep-1m and each-1m: 1; of soak: 60")
+            description = "rounds for each contender: 3; of sleep-1m, each-1m and import: 1; of soak: 60")
     @Nullable
     Integer rounds;
 
@@ -100,7 +100,7 @@ public final class Options {
             names = "--size",
             paramLabel = "N",
             converter = Count.class,
-            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of search and growth: 100k")
+            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of import, search and growth: 100k")
     @Nullable
     Long size;
 
@@ -233,7 +233,7 @@ public final class Options {
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, signup, small-signup, soak and failover"),
+                                "--store is for new nodes of track, hot, signup, small-signup, import, soak and failover"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),

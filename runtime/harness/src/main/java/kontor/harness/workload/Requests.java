@@ -125,6 +125,7 @@ final class Requests {
 
     static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
         var options = session.options;
+        var weighings = drivers.stream().map(Driver::weighing).toList();
         drivers.forEach(driver -> driver.warmUp(options.connections, options.warmUp));
         var saturation = prefix + Text.count(options.connections, "connection");
         if (options.phases.contains(Phase.SATURATION)) {
@@ -140,6 +141,7 @@ final class Requests {
             }
         }
         drivers.forEach(Driver::check);
+        weighings.forEach(Runnable::run);
     }
 
     // Latencies can be compared only at the same rate, and one that every contender sustains.

@@ -1,14 +1,13 @@
 package kontor.harness.workload;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import kontor.harness.load.Load;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Plot;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
+import kontor.harness.system.Folders;
 
 /** {@code soak}: {@code track} at a fixed rate for a long time, and how rate, latency and the size of the store change. */
 final class Soak {
@@ -42,22 +41,12 @@ final class Soak {
                         kontor.name(),
                         sample.with(
                                 Figure.SIZE,
-                                megabytes(stores.folder(options.stores().getFirst()))));
+                                Folders.bytes(stores.folder(options.stores().getFirst())) / (double) (1 << 20)));
                 plots.values().forEach(plot -> plot.add(seconds, table.rows(label)));
             }
             driver.check();
         } finally {
             plots.forEach((name, plot) -> session.write("soak-" + name, plot));
         }
-    }
-
-    // Files come and go during the walk.
-    private static double megabytes(Path path) {
-        var children = path.toFile().listFiles();
-        return children == null
-                ? path.toFile().length() / (double) (1 << 20)
-                : Stream.of(children)
-                        .mapToDouble(one -> megabytes(one.toPath()))
-                        .sum();
     }
 }

@@ -1,11 +1,13 @@
 package kontor.harness.workload;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import kontor.harness.contender.Build;
 import kontor.harness.contender.Cassandra;
+import kontor.harness.contender.Kontor;
 import kontor.harness.contender.PostgresStore;
 import kontor.harness.contender.StoreServer;
 import kontor.harness.workload.Options.Store;
@@ -21,23 +23,24 @@ final class Stores implements AutoCloseable {
     }
 
     /** Starts one node of each build on each store that was asked for. */
-    void start(Lineup lineup, List<Path> businesses) {
+    List<Kontor> start(Lineup lineup, List<Path> businesses) {
+        var started = new ArrayList<Kontor>();
         for (var store : session.options.stores()) {
             for (var build : session.builds()) {
-                if (store == Store.EMBEDDED) {
-                    lineup.node(build, businesses, folder(store).resolve(build.name()));
-                } else {
-                    cluster(lineup, store, build, 1, businesses);
-                }
+                started.add(
+                        store == Store.EMBEDDED
+                                ? lineup.node(build, businesses, folder(store).resolve(build.name()))
+                                : cluster(lineup, store, build, 1, businesses));
             }
         }
+        return started;
     }
 
-    void cluster(Lineup lineup, Store store, Build build, int nodes, List<Path> businesses) {
+    Kontor cluster(Lineup lineup, Store store, Build build, int nodes, List<Path> businesses) {
         var name = session.options.stores().size() == 1 && session.options.peers.isEmpty()
                 ? build.name()
                 : build.name() + " on " + store;
-        lineup.cluster(
+        return lineup.cluster(
                 servers.computeIfAbsent(store, this::start),
                 new Build(name, build.origin(), build.home(), build.flags(), build.cached()),
                 nodes,

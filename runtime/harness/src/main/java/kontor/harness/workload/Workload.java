@@ -16,6 +16,7 @@ public enum Workload {
     SLEEP_1M(Sleepers::run),
     WAKE(Waiters::run),
     EACH_1M(Sweep::run),
+    IMPORT(Imports::run),
     QUERY(Readings::query),
     SEARCH(Search::run),
     RECOVER(Restarts::recover),
@@ -38,7 +39,12 @@ public enum Workload {
     }
 
     boolean hasStores() {
-        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == SOAK || this == FAILOVER;
+        return isTrack()
+                || this == SIGNUP
+                || this == SMALL_SIGNUP
+                || this == IMPORT
+                || this == SOAK
+                || this == FAILOVER;
     }
 
     boolean isTrack() {

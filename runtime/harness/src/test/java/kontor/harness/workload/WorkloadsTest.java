@@ -58,6 +58,15 @@ class WorkloadsTest {
     }
 
     @Test
+    void theImportedFileHasThirteenColumnsAndAbout110BytesARow() {
+        var csv = Contacts.csv(100_000);
+
+        assertThat(csv.length() / 100_000).isBetween(105, 115);
+        assertThat(csv.lines().map(line -> line.split(",", -1).length).distinct())
+                .containsExactly(13);
+    }
+
+    @Test
     void requestsReachEveryKey() {
         assertThat(LongStream.range(0, 20_000)
                         .map(Requests.keys(1_000))

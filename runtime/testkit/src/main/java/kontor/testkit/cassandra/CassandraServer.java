@@ -222,6 +222,21 @@ public final class CassandraServer implements AutoCloseable {
         return completedTasks("CommitLog");
     }
 
+    /** Flushes and compacts the tables of a keyspace, and returns their size on the disk. */
+    public long compactedBytes(String keyspace) {
+        manage("db:type=StorageService", (beans, name) -> {
+            var text = String.class.getName();
+            var texts = String[].class.getName();
+            var all = new String[0];
+            beans.invoke(name, "forceKeyspaceFlush", new Object[] {keyspace, all}, new String[] {text, texts});
+            String[] signature = {boolean.class.getName(), text, texts};
+            beans.invoke(name, "forceKeyspaceCompaction", new Object[] {false, keyspace, all}, signature);
+            return true;
+        });
+        return manage("metrics:name=LiveDiskSpaceUsed,type=Keyspace,keyspace=" + keyspace, (beans, name) ->
+                (Long) beans.getAttribute(name, "Value"));
+    }
+
     private long completedTasks(String type) {
         return manage(
                 "metrics:name=CompletedTasks,type=" + type, (beans, name) -> (Long) beans.getAttribute(name, "Value"));
