@@ -26,5 +26,11 @@ public final class Names {
     /** The rule that forwards events to subscriptions. */
     public static final String FORWARD_RULE = SUBSCRIPTION_RULES + "forward";
 
+    /** The target of the step in which the model of an agent takes a turn. */
+    public static final String AGENT_TURN = "ai.turn";
+
+    /** The member with the whole dialogue, which the connector gets beside the recorded request of such a step. */
+    public static final String DIALOGUE = "$dialogue";
+
     private Names() {}
 }

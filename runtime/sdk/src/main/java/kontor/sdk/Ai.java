@@ -2,6 +2,7 @@ package kontor.sdk;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kontor.sdk.spi.AgentPlan;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,11 @@ public final class Ai {
     /** Generates plain text. */
     public String generate(String prompt) {
         return generate(prompt, String.class);
+    }
+
+    /** Returns an agent with these instructions, which has no tools yet. It uses this model, limit and files. */
+    public AiAgent agent(String instructions) {
+        return new AiAgent(new AgentPlan(instructions, model, maxTokens, files, List.of()));
     }
 
     /** Returns the embedding of a text, for {@code db.search}. */

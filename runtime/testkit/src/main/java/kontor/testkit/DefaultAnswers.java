@@ -7,6 +7,7 @@ import java.util.Objects;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SchemaFiller;
+import kontor.kernel.model.SimulatedTurns;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
@@ -84,6 +85,7 @@ final class DefaultAnswers {
     private static JsonNode ai(Call call) {
         return switch (call.operation()) {
             case "generate" -> SchemaFiller.answer(call.request(), "rehearsed");
+            case "turn" -> SimulatedTurns.answer(call.request(), "rehearsed");
             case "embed" ->
                 Json.object()
                         .put("model", "rehearsed")

@@ -51,6 +51,7 @@ public final class Rehearsal {
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
     private final Map<String, Connector> connectors = new LinkedHashMap<>();
     private final RehearsalProvisions provisions = new RehearsalProvisions();
+    private final ModelScripts scripts = new ModelScripts();
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
@@ -164,6 +165,18 @@ public final class Rehearsal {
         answers.put(connector + "." + operation, answer);
         played = null;
         return this;
+    }
+
+    /** Sets the turns that the model of an agent takes for each question. If it is called more often, it repeats the last. */
+    public Rehearsal scripting(ModelTurn... turns) {
+        scripts.add(null, List.of(turns));
+        return answering("ai", "turn", scripts::answer);
+    }
+
+    /** Sets the turns that the model of an agent takes for one question. */
+    public Rehearsal scripting(String question, ModelTurn... turns) {
+        scripts.add(question, List.of(turns));
+        return answering("ai", "turn", scripts::answer);
     }
 
     /** Uses a real connector, for example one that renders templates. */

@@ -62,7 +62,10 @@ final class VocabularyReader {
             nounsOf(builtin)
                     .forEach(noun -> taken.put(annotations.wireName(noun), Sdk.BUILTIN + "." + noun.getSimpleName()));
             // Businesses used these names before they were built in, and may keep them.
-            taken.keySet().removeIf(name -> name.startsWith("Webhook") || name.equals("InvoiceNumbering"));
+            taken.keySet()
+                    .removeIf(name -> name.startsWith("Webhook")
+                            || name.equals("InvoiceNumbering")
+                            || name.equals("AgentExchange"));
         }
         return taken;
     }

@@ -20,6 +20,7 @@ import kontor.ingress.openapi.Schemas;
 import kontor.ingress.routes.entities.SearchRoutes;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Rights;
+import kontor.kernel.message.ToolNames;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.Meaning;
@@ -95,7 +96,7 @@ final class McpTools {
                         text(
                                 "An idempotency key: a repeated call with the same id takes effect once and returns the first result"));
         var description =
-                describe(McpNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
+                describe(ToolNames.of("send", verb.name()), verb.name(), about(model, verb), schema, hints(false));
         return new McpTool(
                 description,
                 arguments -> event(verb, id, arguments),
@@ -194,7 +195,7 @@ final class McpTools {
             String does, String wire, String about, ObjectNode schema, Function<ObjectNode, Request> request) {
         // The pointers of a condition in a query parameter are relative to the condition.
         UnaryOperator<String> pointers = does.equals("list") ? pointer -> "/where" + pointer : UnaryOperator.identity();
-        var description = describe(McpNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
+        var description = describe(ToolNames.of(does, wire), wire + ", " + does, about, schema, hints(true));
         return new McpTool(description, request, pointers, rights -> rights.has(Permission.noun(READ, wire)));
     }
 

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.message.ToolNames;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
@@ -97,8 +98,8 @@ class McpToolsTest {
 
     @Test
     void dotsBecomeUnderscores() {
-        assertThat(McpNames.of("send", "User.referred.by.User")).isEqualTo("send_User_referred_by_User");
-        assertThat(McpNames.of("list", "Line-Item")).isEqualTo("list_Line-Item");
+        assertThat(ToolNames.of("send", "User.referred.by.User")).isEqualTo("send_User_referred_by_User");
+        assertThat(ToolNames.of("list", "Line-Item")).isEqualTo("list_Line-Item");
     }
 
     @Test
@@ -107,9 +108,9 @@ class McpToolsTest {
         var noun = "N".repeat(70);
         var wires = List.of("A.b.c", "A_b.c", "A.b_c", "A_b_c", noun, noun + "1", noun + ".verb", noun + "_verb");
         for (var wire : wires) {
-            var name = McpNames.of("history", wire);
+            var name = ToolNames.of("history", wire);
             assertThat(name).matches("[A-Za-z0-9_-]{1,64}");
-            assertThat(McpNames.of("history", wire)).isEqualTo(name);
+            assertThat(ToolNames.of("history", wire)).isEqualTo(name);
             names.add(name);
         }
         assertThat(names).hasSameSizeAs(wires);

@@ -20,8 +20,12 @@ final class CheckThenAct {
     private static final Set<String> WRITES = Set.of("create", "update", "upsert", "delete");
     private static final Set<String> WAITS =
             Set.of("kontor/sdk/Do.sleep", "kontor/sdk/Do.sleepUntil", "kontor/sdk/Do.next", "kontor/sdk/Users.decide");
-    private static final Set<String> CALLS =
-            Set.of("kontor/sdk/Do.step", "kontor/sdk/Api.fetch", "kontor/sdk/Ai.generate", "kontor/sdk/Ai.embed");
+    private static final Set<String> CALLS = Set.of(
+            "kontor/sdk/Do.step",
+            "kontor/sdk/Api.fetch",
+            "kontor/sdk/Ai.generate",
+            "kontor/sdk/Ai.embed",
+            "kontor/sdk/AiAgent.ask");
 
     private final ReachableCode code;
     private final Set<MethodKey> entered = new HashSet<>();

@@ -132,8 +132,30 @@ public final class Flow {
             var other = noun();
             var first = loaded.isEmpty() ? "" : loaded.pop();
             loaded.push(first + ".by." + other);
+        } else if (owner.equals("kontor/sdk/AiAgent")) {
+            agent(name);
         } else {
             outside(owner, name);
+        }
+    }
+
+    private void agent(String name) {
+        switch (name) {
+            case "tool", "tools" -> {
+                while (!loaded.isEmpty() && loaded.peek().indexOf('.') > 0) {
+                    verb("sends");
+                }
+            }
+            case "fixing", "allowing" -> verb("sends");
+            case "approving" -> {
+                verb("sends");
+                found.add(new Does("waits", "Task.completed"));
+            }
+            case "reading" -> noun();
+            case "ask" -> found.add(new Does("calls", "ai.agent"));
+            default -> {
+                // Takes no word.
+            }
         }
     }
 

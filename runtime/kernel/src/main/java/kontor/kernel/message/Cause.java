@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param run the run
  * @param rule its rule
  * @param step the step's index in the run
- * @param by the HTTP caller, if there was one
+ * @param by the HTTP caller or the agent, if there was one
  * @param traceparent the trace context that it comes from, as {@link TraceContext} writes it
  * @param tracestate the state of other tracing systems, which is propagated with that trace
  * @param persons the {@linkplain kontor.kernel.personal.Persons persons} whose values the run has copied into the
@@ -96,6 +96,11 @@ public record Cause(
     /** Returns a copy with the {@code traceparent} and {@code tracestate} of a trace context. */
     public Cause at(TraceContext place) {
         return new Cause(event, type, run, rule, step, by, place.traceparent(), place.state(), persons);
+    }
+
+    /** Returns a copy that names another caller. */
+    public Cause madeBy(String other) {
+        return new Cause(event, type, run, rule, step, other, traceparent, tracestate, persons);
     }
 
     /** Returns a copy for a message or change that contains values of these persons. */

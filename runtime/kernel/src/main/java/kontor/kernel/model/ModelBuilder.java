@@ -18,6 +18,7 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
 import kontor.sdk.Subject;
+import kontor.sdk.builtin.AgentExchange;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Event;
@@ -37,11 +38,13 @@ public final class ModelBuilder {
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
     private final NumberingWords numbering;
+    private final boolean ownsExchanges;
     private Lineage lineage = Lineage.NONE;
 
     private ModelBuilder(BiFunction<String, Object, String> fingerprint, Collection<Index> indexes) {
         this.webhooks = new WebhookWords(indexes);
         this.numbering = new NumberingWords(indexes);
+        this.ownsExchanges = TakenNames.include(indexes, AgentExchange.class);
         this.fingerprint = fingerprint;
     }
 
@@ -80,7 +83,11 @@ public final class ModelBuilder {
 
     private void vocabulary(Index index) {
         var origin = index.getClass().getPackageName();
-        index.nouns().stream().filter(webhooks::keeps).filter(numbering::keeps).forEach(noun -> noun(noun, origin));
+        index.nouns().stream()
+                .filter(webhooks::keeps)
+                .filter(numbering::keeps)
+                .filter(noun -> !ownsExchanges || noun.type() != AgentExchange.class)
+                .forEach(noun -> noun(noun, origin));
         index.verbs().stream().filter(webhooks::keeps).forEach(this::verb);
     }
 

@@ -3,7 +3,6 @@ package kontor.kernel.model;
 import java.util.Collection;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.InvoiceNumbering;
-import kontor.sdk.builtin.VocabularyIndex;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -13,16 +12,12 @@ import kontor.sdk.words.Verb;
  * keeps it, and the node numbers no invoices.
  */
 final class NumberingWords {
-    private static final String NOUN = InvoiceNumbering.class.getSimpleName();
     private static final String RULE = "BuiltIn.Billing.issue";
 
     private final boolean taken;
 
     NumberingWords(Collection<Index> indexes) {
-        taken = indexes.stream()
-                .filter(index -> !(index instanceof VocabularyIndex))
-                .anyMatch(index -> index.nouns().stream().anyMatch(noun -> NOUN.equals(noun.name()))
-                        || index.verbs().stream().anyMatch(verb -> verb.name().startsWith(NOUN + ".")));
+        taken = TakenNames.include(indexes, InvoiceNumbering.class);
     }
 
     /** Whether only the node sends this verb. */

@@ -19,6 +19,7 @@ import kontor.kernel.personal.Layout.Owner;
 import kontor.sdk.KontorException;
 import kontor.sdk.Personal;
 import kontor.sdk.Ref;
+import kontor.sdk.builtin.AgentExchange;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Event;
 import kontor.sdk.builtin.Task;
@@ -34,6 +35,7 @@ final class LayoutReader {
     static final Map<Class<?>, Set<String>> COPIES = Map.of(
             Delivery.class, Set.of("to", "subject", "body", "html", "error", "unsubscribe"),
             Task.class, Set.of("title", "assignee", "reason", "data"),
+            AgentExchange.class, Set.of("question", "answer"),
             Event.class, Set.of("data"));
 
     private static final List<String> ID = List.of("id");

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Erased;
@@ -49,6 +51,9 @@ public final class RunPersons {
     private final Map<String, Set<String>> links = new HashMap<>();
     private boolean hasDeclared;
 
+    /** The persons of the conversation that the run has last continued. All that follows is theirs, whatever its words. */
+    private Set<String> conversing = Set.of();
+
     public RunPersons(PersonalData data) {
         this.data = data;
     }
@@ -75,6 +80,15 @@ public final class RunPersons {
         var layout = layoutOfEntities(step);
         if (layout != null && kind.request() == StepKind.Request.ENTITY) {
             layout.forEach(step.request(), null, this::identified);
+        }
+        if (kind == StepKind.CALL
+                && step.target().equals(Names.AGENT_TURN)
+                && step.request().has("persons")) {
+            conversing = step.request()
+                    .get("persons")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .collect(Collectors.toSet());
         }
         if (!(step.outcome() instanceof Outcome.Done(var value))) {
             return;
@@ -257,17 +271,22 @@ public final class RunPersons {
      */
     public Set<String> behind(JsonNode value) {
         if (groups.size() <= 1) {
-            return persons(groups);
+            return withConversing(persons(groups));
         }
         var words = Phrases.words(value);
         var found = distinctive(Stream.concat(values.among(words).stream(), parts.among(words).stream())
                 .toList());
-        return found.isEmpty() ? behindAnything() : persons(found);
+        return found.isEmpty() ? behindAnything() : withConversing(persons(found));
     }
 
     /** Returns the persons of a value whose origin is unknown: all that the run has seen or, if there are many, those of its message. */
     public Set<String> behindAnything() {
-        return persons(groups.size() <= MAX_SHARING ? groups : ofMessage);
+        return withConversing(persons(groups.size() <= MAX_SHARING ? groups : ofMessage));
+    }
+
+    private Set<String> withConversing(Set<String> persons) {
+        persons.addAll(conversing);
+        return persons;
     }
 
     /** The persons of a message that the run sends. */

@@ -204,7 +204,10 @@ final class EntitySteps {
     }
 
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
-        var filter = Filters.of(noun, where);
+        return list(noun, Filters.of(noun, where), sort, limit);
+    }
+
+    List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit) {
         var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));

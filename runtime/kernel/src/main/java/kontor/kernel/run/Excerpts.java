@@ -16,6 +16,13 @@ final class Excerpts {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 3) + "...";
     }
 
+    /** Shortens a text to at most this many characters, without splitting one. */
+    static String cut(String text, int characters) {
+        return text.codePointCount(0, text.length()) <= characters
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, characters - 3)) + "...";
+    }
+
     /** Returns an exception's class, its message, and the place in the author's code where it was thrown. */
     static String brief(Throwable thrown) {
         return Thrown.describe(thrown);

@@ -45,6 +45,7 @@ import kontor.sdk.Rate;
 import kontor.sdk.Receipt;
 import kontor.sdk.StoredFile;
 import kontor.sdk.Unless;
+import kontor.sdk.spi.AgentPlan;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.FileAccess;
@@ -414,6 +415,11 @@ public final class KernelRun implements Run {
     @Override
     public <T> T generate(String prompt, List<StoredFile> files, Class<T> type, @Nullable String model, int maxTokens) {
         return models.generate(prompt, files, type, model, maxTokens);
+    }
+
+    @Override
+    public <T> T agent(AgentPlan plan, String question, Class<T> type) {
+        return new AgentSteps(plan, rule.name(), steps, messages, entities).ask(question, type);
     }
 
     @Override

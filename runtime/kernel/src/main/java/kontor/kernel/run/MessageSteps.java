@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
@@ -32,12 +33,23 @@ final class MessageSteps {
     private final RuleModel rule;
     private final RunHost host;
     private final Steps steps;
+    private @Nullable String agent;
 
     MessageSteps(Ticket ticket, RuleModel rule, RunHost host, Steps steps) {
         this.ticket = ticket;
         this.rule = rule;
         this.host = host;
         this.steps = steps;
+    }
+
+    /** Names an agent as the sender of the messages that an action sends, and so of all that they cause. */
+    Outcome inTheNameOf(String by, Supplier<Outcome> action) {
+        agent = by;
+        try {
+            return action.get();
+        } finally {
+            agent = null;
+        }
     }
 
     <P> String send(Verb<P> verb, P payload, @Nullable Instant at) {
@@ -116,8 +128,9 @@ final class MessageSteps {
         var id = steps.runId() + "." + step;
         var subject = model.subjectOf(data);
         var hash = Ids.hash(verb.name(), subject == null ? "" : subject, text);
+        var cause = agent == null ? steps.cause(step) : steps.cause(step).madeBy(agent);
         var message = Message.of(id, Message.RUNS, verb.name(), subject == null ? id : subject, steps.now(), data, hash)
-                .causedBy(steps.personal().ofMessage(steps.cause(step), verb.name(), data))
+                .causedBy(steps.personal().ofMessage(cause, verb.name(), data))
                 .atDepth(depth + 1)
                 .replyingTo(replyTo);
         return host.model().translate(message);

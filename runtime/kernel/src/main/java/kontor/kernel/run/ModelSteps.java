@@ -39,7 +39,7 @@ final class ModelSteps {
     }
 
     /** A model's answer as a value, or the problems that it has. */
-    private record Validation<T>(@Nullable T value, List<Problem> problems) {}
+    record Validation<T>(@Nullable T value, List<Problem> problems) {}
 
     <T> T generate(String prompt, List<StoredFile> files, Class<T> type, @Nullable String model, int maxTokens) {
         var request = Json.object().put("prompt", prompt);
@@ -74,9 +74,7 @@ final class ModelSteps {
         if (validation.value() != null) {
             return new Done(answer);
         }
-        var wrong = validation.problems().stream()
-                .map(problem -> (problem.pointer().isEmpty() ? "" : problem.pointer() + ": ") + problem.detail())
-                .collect(Collectors.joining("; "));
+        var wrong = listed(validation.problems());
         return new Refused(
                 Code.MODEL_ANSWER_MISFIT,
                 "the model " + answer.path("model").asText("(unnamed)") + " twice gave an answer that does not fit "
@@ -84,7 +82,13 @@ final class ModelSteps {
                         + " model");
     }
 
-    private static <T> Validation<T> validate(JsonNode answer, Class<T> type) {
+    static String listed(List<Problem> problems) {
+        return problems.stream()
+                .map(problem -> (problem.pointer().isEmpty() ? "" : problem.pointer() + ": ") + problem.detail())
+                .collect(Collectors.joining("; "));
+    }
+
+    static <T> Validation<T> validate(JsonNode answer, Class<T> type) {
         var given = answer.get("value");
         var fit = Fit.typed(given == null ? Json.of(null) : given, shape(type), "");
         if (!fit.fits()) {

@@ -8,6 +8,7 @@
  *   <li>replay: {@code RunJournal}, then the kinds of steps in {@code Steps};
  *   <li>the verbs: {@code EntitySteps}, {@code MessageSteps}, {@code WaitSteps} and their like, which
  *       {@link kontor.kernel.run.KernelRun} offers to the author;
+ *   <li>agents, which are made of those verbs: {@code AgentTool}, {@code AgentTurns}, then {@code AgentSteps};
  *   <li>the choice of a run's code: {@link kontor.kernel.run.Resumption}.
  * </ol>
  */

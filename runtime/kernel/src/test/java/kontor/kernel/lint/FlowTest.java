@@ -89,6 +89,19 @@ class FlowTest {
     }
 
     @Test
+    void theToolsOfAnAgentAreSendsAndItsRowsAreNoWrites() {
+        assertThat(of(() -> {
+                    var note = ai.agent("Collect.")
+                            .tools($.Payment.charge, $.Refund.process)
+                            .reading($.Invoice, $.Invoice.account.is("ada"))
+                            .approving($.Refund.process, "books@example.com");
+                    db.update($.Task, "t", $.Task.reason.to(note.ask("?")));
+                }))
+                .containsExactlyInAnyOrder(
+                        "sends Payment.charge", "sends Refund.process", "waits Task.completed", "calls ai.agent", "writes Task.updated");
+    }
+
+    @Test
     void stepsOfOwnCodeAreShownByTheirNamesUnlessThoseAreComputed() {
         assertThat(of(() -> {
                     var phone = step("phone", String.class, key -> key);

@@ -11,6 +11,7 @@ final class MisplacedWord {
             "Db", "db.",
             "Api", "api.",
             "Ai", "ai.",
+            "AiAgent", "ai.agent(...).",
             "Users", "user.",
             "SlackApi", "api.slack.",
             "SqlApi", "api.sql(...).",

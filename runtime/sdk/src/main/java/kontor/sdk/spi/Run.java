@@ -187,6 +187,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " gives no files to a model");
     }
 
+    /** Lets an agent work on a question until it has a value of the type: a record, or {@code String}. */
+    default <T> T agent(AgentPlan plan, String question, Class<T> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no agents");
+    }
+
     /** Returns the embedding of a text. */
     Embedding embed(String text);
 

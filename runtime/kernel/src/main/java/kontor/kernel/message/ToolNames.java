@@ -1,23 +1,21 @@
-package kontor.ingress.mcp;
-
-import kontor.kernel.message.Ids;
+package kontor.kernel.message;
 
 /**
- * Tool names: at most 64 letters, digits, underscores and hyphens, which every client accepts. Wire names also contain
- * dots and may have any length.
+ * The names of tools, for MCP and agents: at most 64 letters, digits, underscores and hyphens, which every client accepts. Wire names also contain
+ * dots and may have any length. Internal to the runtime.
  */
-final class McpNames {
-    static final int MAX_LENGTH = 64;
+public final class ToolNames {
+    public static final int MAX_LENGTH = 64;
     private static final int HASH = 12;
 
-    private McpNames() {}
+    private ToolNames() {}
 
     /**
      * Returns the name of the tool for an operation on a wire name, such as {@code send_Customer_signup}. A name that
      * is too long, or whose dots would be confused with its underscores, ends with a hash. So no two wire names share a
      * tool, and adding one never renames the tool of another.
      */
-    static String of(String does, String wire) {
+    public static String of(String does, String wire) {
         var plain = does + "_" + wire.replace('.', '_');
         if (plain.length() <= MAX_LENGTH && !wire.contains("_")) {
             return plain;

@@ -1,0 +1,86 @@
+package kontor.kernel.run;
+
+import java.util.List;
+import java.util.function.Predicate;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.AgentTool.Stopped;
+import kontor.sdk.Decision;
+import kontor.sdk.Do;
+import kontor.sdk.KontorException;
+import kontor.sdk.Question;
+import kontor.sdk.spi.AgentPlan;
+import kontor.sdk.spi.AgentPlan.Approval;
+import kontor.sdk.spi.AgentPlan.Guard;
+import kontor.sdk.spi.AgentPlan.Restriction;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Verb;
+import org.jspecify.annotations.Nullable;
+
+/** The tests and approvals that the calls of one tool need. All tests come first, so that nobody is asked in vain. */
+final class ToolConsent {
+    private final Verb<?> verb;
+    private final List<Restriction> restrictions;
+
+    /** A model could get round a person's no with smaller calls that need no approval, so it holds for the whole question. */
+    private @Nullable Stopped rejection;
+
+    ToolConsent(Verb<?> verb, AgentPlan plan) {
+        this.verb = verb;
+        this.restrictions = plan.all(Restriction.class).stream()
+                .filter(one -> one.tool().name().equals(verb.name()))
+                .toList();
+    }
+
+    /** Returns why a call may not be carried out, or null if it may. */
+    @Nullable
+    Stopped objection(Object payload) {
+        for (var restriction : restrictions) {
+            if (rejection == null && restriction instanceof Guard<?> guard && !allows(guard, payload)) {
+                return new Stopped(Code.AGENT_CALL_FORBIDDEN, guard.otherwise());
+            }
+        }
+        for (var restriction : restrictions) {
+            if (rejection == null && restriction instanceof Approval<?> approval && applies(approval, payload)) {
+                var decision = Do.user.decide(showing(approval.question(), payload));
+                rejection = decision.approved() ? null : rejected(decision);
+            }
+        }
+        return rejection;
+    }
+
+    private static <P> boolean allows(Guard<P> guard, Object payload) {
+        return passes(guard.test(), guard.tool().payload().cast(payload), false);
+    }
+
+    private static <P> boolean applies(Approval<P> approval, Object payload) {
+        return passes(approval.when(), approval.tool().payload().cast(payload), true);
+    }
+
+    // The model chooses the ids that a test looks up, so a refusal there is no fault of the rule.
+    private static <P> boolean passes(Predicate<P> test, P payload, boolean ifRefused) {
+        try {
+            return test.test(payload);
+        } catch (KontorException e) {
+            if (Refusals.isAnswer(e.code(), true)) {
+                return ifRefused;
+            }
+            throw e;
+        }
+    }
+
+    private static Question showing(Question question, Object payload) {
+        var shown = question;
+        for (var argument : Values.map(Json.of(payload)).entrySet()) {
+            shown = argument.getValue() == null ? shown : shown.showing(argument.getKey(), argument.getValue());
+        }
+        return shown;
+    }
+
+    private Stopped rejected(Decision decision) {
+        var why = decision.expired()
+                ? "nobody has approved " + verb.name() + " in time"
+                : "a person has not approved " + verb.name()
+                        + (decision.reason() == null ? "" : " (" + decision.reason() + ")");
+        return new Stopped(Code.AGENT_CALL_REJECTED, why + "; do not call it again for this question");
+    }
+}
