@@ -7,8 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kontor.connectors.ai.AiSettings.Offline;
+import kontor.connectors.ai.AiSettings.Served;
+import kontor.kernel.Names;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SchemaFiller;
+import kontor.kernel.model.SimulatedTurns;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.sdk.KontorException;
@@ -51,15 +54,17 @@ public final class AiConnector implements Connector {
 
     /**
      * {@code generate}: {@code {"prompt", "schema", "model", "maxTokens", "repair"}} to {@code {"value", "model",
-     * "inputTokens", "outputTokens", "cost"}}, the cost in the currency of the configured prices. {@code embed}: {@code
+     * "inputTokens", "outputTokens", "cost"}}, the cost in the currency of the configured prices. {@code turn}: an
+     * agent's {@link Dialogue} to the same, with {@code "calls"}. {@code embed}: {@code
      * {"text"}} to {@code {"embedding", "model"}}. Refused with KON-4002 (another operation) and KON-44xx.
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws Exception {
         return switch (operation) {
             case "generate" -> generate(ModelRequest.of(request));
+            case "turn" -> turn(request);
             case "embed" -> embed(request.path("text").asText());
-            default -> throw Connector.unknownOperation(NAME, operation, "generate, embed");
+            default -> throw Connector.unknownOperation(NAME, operation, "generate, embed, turn");
         };
     }
 
@@ -68,11 +73,24 @@ public final class AiConnector implements Connector {
             return offline(question);
         }
         var served = models.find(question.model());
-        return chats.computeIfAbsent(served.provider(), _ -> new Chat(models.provider(served), settings.timeout()))
-                .ask(question, served);
+        return chat(served).ask(question, served);
     }
 
-    private JsonNode offline(ModelRequest question) {
+    private JsonNode turn(JsonNode request) throws Exception {
+        if (models.isEmpty()) {
+            requireSimulation();
+            return SimulatedTurns.answer(request, "offline");
+        }
+        var question = ModelRequest.ofTurn(request.path(Names.DIALOGUE));
+        var served = models.find(question.model());
+        return chat(served).turn(question, served);
+    }
+
+    private Chat chat(Served served) {
+        return chats.computeIfAbsent(served.provider(), _ -> new Chat(models.provider(served), settings.timeout()));
+    }
+
+    private void requireSimulation() {
         if (settings.offline() == Offline.REFUSED) {
             throw new KontorException(
                     Code.NO_MODEL_CONFIGURED,
@@ -82,9 +100,13 @@ public final class AiConnector implements Connector {
         }
         if (warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "no language model is configured: answers of ai.generate are MADE UP. Set KONTOR_OPENAI_KEY,"
+                    "no language model is configured: answers of ai.generate and ai.agent are MADE UP. Set KONTOR_OPENAI_KEY,"
                             + " KONTOR_ANTHROPIC_KEY or KONTOR_OLLAMA_URL, and KONTOR_AI_MODEL; conf/kontor.conf explains more");
         }
+    }
+
+    private JsonNode offline(ModelRequest question) {
+        requireSimulation();
         return Json.object()
                 .<ObjectNode>set("value", SchemaFiller.fill(question.prompt(), question.schema()))
                 .put("model", "offline")

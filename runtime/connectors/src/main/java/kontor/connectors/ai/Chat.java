@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.langchain4j.data.message.ChatMessage;
 import dev.langchain4j.data.message.PdfFileContent;
-import dev.langchain4j.http.client.jdk.JdkHttpClientBuilder;
 import dev.langchain4j.model.anthropic.AnthropicChatModel;
 import dev.langchain4j.model.chat.ChatModel;
 import dev.langchain4j.model.chat.request.ChatRequest;
@@ -16,9 +15,9 @@ import dev.langchain4j.model.chat.request.json.JsonSchema;
 import dev.langchain4j.model.openai.OpenAiChatModel;
 import dev.langchain4j.model.openai.OpenAiChatRequestParameters;
 import dev.langchain4j.model.output.TokenUsage;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,11 +32,12 @@ import kontor.connectors.ai.AiSettings.Served;
 import kontor.connectors.ai.Reply.Stop;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Tracing;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Calls one provider's models through langchain4j. It does not retry failures: the run does. */
 final class Chat {
-    private static final Duration CONNECT = Duration.ofSeconds(10);
     // Its other limit, 24 optional members, is never reached: a strict schema requires all of them.
     private static final int ANTHROPIC_UNIONS = 16;
 
@@ -45,6 +45,7 @@ final class Chat {
     private final Duration timeout;
     private final ChatModel model;
     private final @Nullable Ollama ollama;
+    private final ResponsesApi responses;
     private final TokenLimits limits;
     private final Set<ModelSchema> refusedSchemas = ConcurrentHashMap.newKeySet();
 
@@ -54,15 +55,15 @@ final class Chat {
         this.provider = provider;
         this.timeout = timeout;
         this.limits = new TokenLimits(provider);
-        this.model = provider.kind() == Kind.ANTHROPIC ? anthropic(provider, timeout) : openAi(provider, timeout);
-        this.ollama = provider.kind() == Kind.OLLAMA
-                ? new Ollama(provider, http(timeout).build())
-                : null;
+        var http = new ModelHttp(timeout);
+        this.model = provider.kind() == Kind.ANTHROPIC ? anthropic(provider, http) : openAi(provider, http);
+        this.responses = new ResponsesApi(provider, http);
+        this.ollama = provider.kind() == Kind.OLLAMA ? new Ollama(provider, http.build()) : null;
     }
 
-    private static ChatModel openAi(Provider provider, Duration timeout) {
+    private static ChatModel openAi(Provider provider, ModelHttp http) {
         return OpenAiChatModel.builder()
-                .httpClientBuilder(http(timeout))
+                .httpClientBuilder(http)
                 .baseUrl(provider.base())
                 .apiKey(provider.key())
                 .customHeaders(Tracing::headers)
@@ -71,9 +72,9 @@ final class Chat {
                 .build();
     }
 
-    private static ChatModel anthropic(Provider provider, Duration timeout) {
+    private static ChatModel anthropic(Provider provider, ModelHttp http) {
         return AnthropicChatModel.builder()
-                .httpClientBuilder(http(timeout))
+                .httpClientBuilder(http)
                 .baseUrl(provider.base())
                 .apiKey(provider.key())
                 .customHeaders(Tracing::headers)
@@ -81,12 +82,18 @@ final class Chat {
                 .build();
     }
 
-    // Not HTTP/2: some model servers treat a cleartext upgrade as an empty request.
-    private static JdkHttpClientBuilder http(Duration timeout) {
-        return new JdkHttpClientBuilder()
-                .httpClientBuilder(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1))
-                .connectTimeout(timeout.compareTo(CONNECT) < 0 ? timeout : CONNECT)
-                .readTimeout(timeout);
+    /** Takes a turn of an agent, and returns as {@link #ask} does, with {@code "calls"} and perhaps an {@code "echo"}. */
+    ObjectNode turn(ModelRequest question, Served served) throws Exception {
+        var dialogue = Objects.requireNonNull(question.dialogue());
+        try {
+            return ask(question, served);
+        } catch (KontorException e) {
+            // Reasoning is bound to an account and to the exact messages before it. The model can go on without it.
+            if (Code.MODEL_REQUEST_REFUSED.is(e.code()) && dialogue.hasEchoes()) {
+                return ask(question.within(dialogue.withoutEchoes()), served);
+            }
+            throw e;
+        }
     }
 
     /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
@@ -113,11 +120,11 @@ final class Chat {
 
     // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall
     // after it.
-    // Returns empty if the request must be repeated, with the other name of the token limit or the schema in the
-    // prompt.
+    // Returns empty if the request must be repeated, with the other name of the token limit, the schema in the
+    // prompt, or another API.
     private Optional<Reply> reply(ModelRequest question, Served served, ModelErrors errors) throws Exception {
         var strict = bound(question, served).orElse(null);
-        var messages = ChatMessages.messages(question, strict == null ? question.schema() : null);
+        var messages = ChatMessages.messages(question, served, strict == null ? question.schema() : null);
         var call = new FutureTask<>(Tracing.here(() -> send(question, served, messages, strict)));
         Thread.ofVirtual().name("ai").start(call);
         try {
@@ -131,7 +138,7 @@ final class Chat {
         } catch (ExecutionException e) {
             if (strict != null && ModelErrors.refusesSchema(e.getCause())) {
                 refusedSchemas.add(new ModelSchema(served.name(), strict));
-            } else if (!limits.rename(served, e.getCause())) {
+            } else if (!responses.follow(question, served, e.getCause()) && !limits.rename(served, e.getCause())) {
                 throw errors.of(e.getCause());
             }
             return Optional.empty();
@@ -143,15 +150,29 @@ final class Chat {
     private Reply send(ModelRequest question, Served served, List<ChatMessage> messages, @Nullable ObjectNode strict) {
         var own = ollama == null
                 ? Optional.<Reply>empty()
-                : ollama.chat(served.name(), messages, strict, limits.limit(question, served));
-        return own.orElseGet(() -> Reply.of(model.chat(ChatRequest.builder()
+                : ollama.chat(served.name(), messages, question.dialogue(), strict, limits.limit(question, served));
+        if (own.isPresent()) {
+            return own.get();
+        }
+        var request = ChatRequest.builder()
                 .messages(messages)
                 .parameters(parameters(question, served, strict))
-                .build())));
+                .build();
+        if (responses.serves(question, served)) {
+            return responses.chat(request);
+        }
+        return Reply.of(
+                question.dialogue() == null
+                        ? model.chat(request)
+                        : AmendingClient.amending(body -> Echoes.restore(messages, body), () -> model.chat(request)));
     }
 
     private Optional<ObjectNode> bound(ModelRequest question, Served served) {
         if (question.schema() == null || provider.structured() == Structured.PROMPT) {
+            return Optional.empty();
+        }
+        // Other servers enforce a schema from the first token on, so that the model cannot call a tool.
+        if (question.hasTools() && provider.kind() != Kind.ANTHROPIC && !responses.serves(question, served)) {
             return Optional.empty();
         }
         return StrictSchema.of(question.schema())
@@ -161,17 +182,20 @@ final class Chat {
 
     ChatRequestParameters parameters(ModelRequest question, Served served, @Nullable ObjectNode strict) {
         var format = strict == null ? null : format(strict);
-        if (limits.hasNewName(served)) {
+        var tools = question.dialogue() == null ? null : question.dialogue().specifications();
+        if (limits.hasNewName(served) && !responses.serves(question, served)) {
             return OpenAiChatRequestParameters.builder()
                     .modelName(served.name())
                     .maxCompletionTokens(limits.limit(question, served))
                     .responseFormat(format)
+                    .toolSpecifications(tools)
                     .build();
         }
         return ChatRequestParameters.builder()
                 .modelName(served.name())
                 .maxOutputTokens(limits.limit(question, served))
                 .responseFormat(format)
+                .toolSpecifications(tools)
                 .build();
     }
 
@@ -187,7 +211,9 @@ final class Chat {
 
     private static void requireComplete(ModelRequest question, Reply reply, ModelErrors errors) throws Exception {
         var failure = switch (reply.stop()) {
-            case COMPLETE -> reply.text().isBlank() ? errors.retryable("answers nothing") : null;
+            // An agent sends an empty answer back within its budget.
+            case COMPLETE ->
+                reply.text().isBlank() && question.dialogue() == null ? errors.retryable("answers nothing") : null;
             case LIMIT -> errors.truncated(question.maxTokens(), reply.thought());
             case CONTEXT_FULL -> errors.contextFull();
             case REFUSED -> errors.refusal(null);
@@ -203,14 +229,28 @@ final class Chat {
         var known = reply.usage() != null;
         var input = known ? spent.inputTokenCount() : null;
         var output = known ? spent.outputTokenCount() : null;
-        JsonNode value = question.schema() == null
-                ? Json.of(reply.text())
-                : StrictSchema.respelled(ChatMessages.json(reply.text()), question.schema());
-        return Json.object()
-                .<ObjectNode>set("value", value)
-                .put("model", reply.model() == null ? served.name() : reply.model())
+        var answer = Json.object().<ObjectNode>set("value", value(question, reply));
+        if (question.dialogue() != null) {
+            answer.set(
+                    "calls",
+                    ToolCalls.identified(
+                            reply.calls(), question.dialogue().turns().size() + 1));
+            if (!reply.echo().isEmpty() && !reply.calls().isEmpty()) {
+                answer.set("echo", Echoes.recorded(reply.echo(), served));
+            }
+        }
+        return answer.put("model", reply.model() == null ? served.name() : reply.model())
                 .put("inputTokens", input)
                 .put("outputTokens", output)
                 .put("cost", served.cost(input, output));
+    }
+
+    private static JsonNode value(ModelRequest question, Reply reply) {
+        if (reply.text().isBlank()) {
+            return Json.of(null);
+        }
+        return question.schema() == null || !reply.calls().isEmpty()
+                ? Json.of(reply.text())
+                : StrictSchema.respelled(ChatMessages.json(reply.text()), question.schema());
     }
 }

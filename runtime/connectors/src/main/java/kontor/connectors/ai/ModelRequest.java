@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param repair the previous answer and its problems, as {@code {"answer", "problems": [{"pointer", "detail"}]}}; null in the
  *     first request
  * @param files the files that the model sees
+ * @param dialogue the rest of an agent's request; null for any other
  */
 record ModelRequest(
         String prompt,
@@ -22,7 +23,8 @@ record ModelRequest(
         @Nullable String model,
         int maxTokens,
         @Nullable JsonNode repair,
-        List<Content> files) {
+        List<Content> files,
+        @Nullable Dialogue dialogue) {
     private static final int MAX_TOKENS = 1024;
 
     static ModelRequest of(JsonNode request) {
@@ -32,6 +34,20 @@ record ModelRequest(
                 request.hasNonNull("model") ? request.get("model").asText() : null,
                 request.path("maxTokens").asInt(MAX_TOKENS),
                 request.hasNonNull("repair") ? request.get("repair") : null,
-                ModelFiles.of(request.path("files")));
+                ModelFiles.of(request.path("files")),
+                null);
+    }
+
+    /** Reads the request for a turn of an agent. */
+    static ModelRequest ofTurn(JsonNode dialogue) {
+        return of(dialogue).within(Dialogue.of(dialogue));
+    }
+
+    ModelRequest within(Dialogue other) {
+        return new ModelRequest(prompt, schema, model, maxTokens, repair, files, other);
+    }
+
+    boolean hasTools() {
+        return dialogue != null && !dialogue.tools().isEmpty();
     }
 }

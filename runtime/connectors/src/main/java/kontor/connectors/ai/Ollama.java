@@ -7,6 +7,7 @@ import dev.langchain4j.data.message.ChatMessage;
 import dev.langchain4j.data.message.ImageContent;
 import dev.langchain4j.data.message.SystemMessage;
 import dev.langchain4j.data.message.TextContent;
+import dev.langchain4j.data.message.ToolExecutionResultMessage;
 import dev.langchain4j.data.message.UserMessage;
 import dev.langchain4j.exception.HttpException;
 import dev.langchain4j.http.client.HttpClient;
@@ -48,8 +49,22 @@ final class Ollama {
     }
 
     /** Calls a model. Returns empty if only the chat completions are served at the provider's URL, as behind some proxies. */
-    Optional<Reply> chat(String model, List<ChatMessage> messages, @Nullable ObjectNode schema, int limit) {
-        var answer = provider.base().endsWith(COMPATIBLE) ? post(body(model, messages, schema, limit)) : null;
+    Optional<Reply> chat(
+            String model,
+            List<ChatMessage> messages,
+            @Nullable Dialogue dialogue,
+            @Nullable ObjectNode schema,
+            int limit) {
+        var body = body(model, messages, schema, limit);
+        if (dialogue != null) {
+            Echoes.restore(messages, body);
+            dialogue.tools()
+                    .forEach(tool -> body.withArrayProperty("tools")
+                            .addObject()
+                            .put("type", "function")
+                            .set("function", tool));
+        }
+        var answer = provider.base().endsWith(COMPATIBLE) ? post(body) : null;
         if (answer != null && answer.has("done")) {
             return Optional.of(reply(answer, limit));
         }
@@ -84,9 +99,29 @@ final class Ollama {
     private static ObjectNode message(ChatMessage message) {
         return switch (message) {
             case SystemMessage system -> Json.object().put("role", "system").put("content", system.text());
-            case AiMessage earlier -> Json.object().put("role", "assistant").put("content", earlier.text());
+            case AiMessage earlier -> ofModel(earlier);
+            case ToolExecutionResultMessage result ->
+                Json.object()
+                        .put("role", "tool")
+                        .put("tool_name", result.toolName())
+                        .put("tool_call_id", result.id())
+                        .put("content", result.text());
             default -> ofUser((UserMessage) message);
         };
+    }
+
+    private static ObjectNode ofModel(AiMessage message) {
+        var json = Json.object().put("role", "assistant").put("content", message.text() == null ? "" : message.text());
+        for (var call : message.toolExecutionRequests()) {
+            json.withArrayProperty("tool_calls")
+                    .addObject()
+                    .put("id", call.id())
+                    .put("type", "function")
+                    .putObject("function")
+                    .put("name", call.name())
+                    .set("arguments", Json.parseOwn(call.arguments()));
+        }
+        return json;
     }
 
     private static ObjectNode ofUser(UserMessage message) {
@@ -139,7 +174,16 @@ final class Ollama {
         // Ollama counts reasoning and answer together.
         var thought = thinking.isEmpty() ? 0 : (long) written * thinking.length() / (thinking.length() + text.length());
         var usage = new TokenUsage(answer.path("prompt_eval_count").asInt(), written);
-        return new Reply(text, answer.path("model").textValue(), stop, reason, usage, (int) thought, true);
+        return new Reply(
+                text,
+                answer.path("model").textValue(),
+                stop,
+                reason,
+                usage,
+                (int) thought,
+                true,
+                ToolCalls.ofOllama(answer.path("message")),
+                Echoes.ofCompletion(answer.path("message")));
     }
 
     /**

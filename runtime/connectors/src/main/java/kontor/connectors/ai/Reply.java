@@ -1,6 +1,8 @@
 package kontor.connectors.ai;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.langchain4j.http.client.SuccessfulHttpResponse;
 import dev.langchain4j.model.anthropic.AnthropicChatResponseMetadata;
 import dev.langchain4j.model.chat.response.ChatResponse;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param usage null if the provider does not count tokens
  * @param thought the output tokens that were used for reasoning, as far as that is known
  * @param fromOllama whether an Ollama answered, through whichever API
+ * @param calls the {@linkplain ToolCalls calls} of tools
+ * @param echo the {@linkplain Echoes members} that the provider wants back in the next turn
  */
 record Reply(
         String text,
@@ -27,10 +31,12 @@ record Reply(
         String reason,
         @Nullable TokenUsage usage,
         int thought,
-        boolean fromOllama) {
+        boolean fromOllama,
+        ArrayNode calls,
+        ObjectNode echo) {
     /** The reason why an answer ends. */
     enum Stop {
-        /** The model has finished. */
+        /** The model has finished its answer, or its calls. */
         COMPLETE,
         /** It has reached the limit of output tokens. */
         LIMIT,
@@ -53,19 +59,32 @@ record Reply(
             var reason = body.path("stop_reason").asText("");
             var thought =
                     body.at("/usage/output_tokens_details/thinking_tokens").asInt();
+            var calls = ToolCalls.ofMessage(body);
+            var stop = reason.equals("tool_use") && !calls.isEmpty() ? Stop.COMPLETE : ofMessage(reason);
             return new Reply(
-                    text, response.modelName(), ofMessage(reason), reason, response.tokenUsage(), thought, false);
+                    text,
+                    response.modelName(),
+                    stop,
+                    reason,
+                    response.tokenUsage(),
+                    thought,
+                    false,
+                    calls,
+                    Echoes.ofMessage(body));
         }
         var body = body(((OpenAiChatResponseMetadata) response.metadata()).rawHttpResponse());
         var reason = body.at("/choices/0/finish_reason").asText("");
+        var calls = ToolCalls.of(response.aiMessage());
         return new Reply(
                 text,
                 response.modelName(),
-                ofCompletion(reason),
+                reason.equals("tool_calls") && !calls.isEmpty() ? Stop.COMPLETE : ofCompletion(reason),
                 reason,
                 response.tokenUsage(),
                 body.at("/usage/completion_tokens_details/reasoning_tokens").asInt(),
-                body.path("system_fingerprint").asText().equals("fp_ollama"));
+                body.path("system_fingerprint").asText().equals("fp_ollama"),
+                calls,
+                Echoes.ofCompletion(body.at("/choices/0/message")));
     }
 
     private static JsonNode body(SuccessfulHttpResponse response) {

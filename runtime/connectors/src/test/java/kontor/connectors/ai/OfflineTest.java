@@ -38,6 +38,14 @@ class OfflineTest {
     }
 
     @Test
+    void aSimulatedAgentOnlyReadsAndProductionHasNone() throws Exception {
+        var request = Json.parse("{\"$dialogue\":{\"tools\":[{\"name\":\"send_Order_cancel\"},{\"name\":\"list_Order\"}]}}");
+
+        assertThat(connector(Offline.ANSWERS).call("turn", request, "k").findValuesAsText("tool")).containsExactly("list_Order");
+        assertThatThrownBy(() -> connector(Offline.REFUSED).call("turn", request, "k")).hasMessageContaining("no language model");
+    }
+
+    @Test
     void theLogSaysOnceHowToConfigureAModel() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         log.start();

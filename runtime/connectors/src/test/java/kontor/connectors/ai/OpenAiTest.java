@@ -147,7 +147,7 @@ class OpenAiTest {
 
     @Test
     void openAiItselfGetsTheTokenLimitUnderItsNewName() {
-        var question = new ModelRequest("Review this", null, null, 300, null, List.of());
+        var question = new ModelRequest("Review this", null, null, 300, null, List.of(), null);
         var served = new Served("openai", "gpt-6-luna", null, null);
         for (var url : Arrays.asList(null, "https://api.openai.com/", "https://api.openai.com/v1")) {
             var chat = new Chat(new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA), Duration.ofSeconds(1));
@@ -174,7 +174,7 @@ class OpenAiTest {
         var provider = new Provider(Kind.OPENAI, url, KEY, Structured.SCHEMA);
         var parameters = new Chat(provider, Duration.ofSeconds(1))
                 .parameters(
-                        new ModelRequest("?", null, null, 300, null, List.of()),
+                        new ModelRequest("?", null, null, 300, null, List.of(), null),
                         new Served("a", "m", null, null),
                         null);
 
