@@ -7,6 +7,7 @@ import { Cause } from "./events.js";
 import { buttons, offered } from "./operations.js";
 import { counted, runStates } from "./overview.js";
 import { Release, useReleases } from "./releases.js";
+import { Talks } from "./talk.js";
 
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
@@ -148,6 +149,7 @@ export function RunPage({ id }) {
     h(Failure, { error }),
     run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail) : null,
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),
+    h(Talks, { steps: run.steps }),
     h("h2", null, `Steps (${run.steps.length})`),
     run.steps.length ? h("ol", { class: "bars card" }, run.steps.map((step) => h(Step, { key: step.index, step, from, length: to - from }))) : h("p", { class: "faint" }, "None recorded."),
     run.result !== null && run.result !== undefined ? [h("h2", null, "Result"), h(Json, { value: run.result })] : null,
