@@ -87,4 +87,9 @@ until_has "the run $run is completed" "/runs/$run" '"state" *: *"completed"'
 until_has "the lamp has been reported" "/db/Product/$lamp" '"alerted" *: *"20'
 until_mailed ops@acme-shop.example low-stock
 
+step "10. Ada writes to support"
+answer=$(post "{\"type\":\"Support.ask\",\"data\":{\"customer\":\"c-$tag\",\"text\":\"Where is my lamp?\"}}" -H 'Prefer: wait=60') || exit 1
+run=$(run_of "$answer" 'EcommerceBusiness\.Help\.answer') || exit 1
+until_has "the agent of the run $run has answered" "/runs/$run" '"ai\.turn"' '"state" *: *"completed"'
+
 all_as_expected

@@ -27,6 +27,7 @@ import kontor.examples.vocabulary.Product.Offer;
 import kontor.examples.vocabulary.PurchaseOrder;
 import kontor.examples.vocabulary.PurchaseOrder.Line;
 import kontor.examples.vocabulary.Return;
+import kontor.examples.vocabulary.Support;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
@@ -35,6 +36,7 @@ import kontor.sdk.api.ShippoApi.NewReturn;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.Payment.Process;
 import kontor.sdk.builtin.Refund;
+import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
 
 /** Acme Shop: catalogue, orders, stock, returns. */
@@ -206,6 +208,49 @@ public final class EcommerceBusiness implements Business {
                 db.update($.Return, refund.id(), $.Return.status.to(REFUNDED));
             }
         });
+    }
+
+    // Customer support
+    static final class Help {
+        static final BigDecimal WITHOUT_APPROVAL = money("50.00");
+
+        // The model sees this customer's orders only, and can return nothing else
+        final Rule answer = on(
+                $.Support.ask,
+                ask -> ai.agent(
+                                "You are the support of Acme Shop. Look the customer's orders up before you say anything about"
+                                        + " them. Start a return only if the customer asks for one. Be brief.")
+                        .named("support")
+                        .reading($.Order, new Field<Order, String>($.Order, "customer.id").is(ask.customer()))
+                        .tool($.Return.start, "Starts the return of a shipped order, and mails the customer a label.")
+                        .allowing(
+                                $.Return.start,
+                                back -> orderOf(back.order()).customer().id().equals(ask.customer()),
+                                "the customer has no such order")
+                        .approving(
+                                $.Return.start,
+                                "returns@acme-shop.example",
+                                back -> back.amount().compareTo(WITHOUT_APPROVAL) > 0)
+                        .budget(8, money("0.50"))
+                        .conversation(ask.customer())
+                        .ask(ask.text(), Support.Reply.class));
+
+        // One for each order, so that a large return cannot be split into several that need no approval
+        final Rule startReturn = on($.Return.start, wanted -> {
+                    var order = orderOf(wanted.order());
+                    require(order, SHIPPED);
+                    var id = "support-" + order.id();
+                    if (db.find($.Return, id).isPresent()) {
+                        throw refuse("support has already started a return of the order " + order.id());
+                    }
+                    if (wanted.amount().compareTo(requireNonNullElse(order.refundable(), BigDecimal.ZERO)) > 0) {
+                        throw refuse("of the order " + order.id() + " only " + order.refundable() + " is left");
+                    }
+                    send($.Return.requested, new Return.Requested(id, order.id(), wanted.amount(), wanted.reason()));
+                    return next($.Return.created, $.Return.id.is(id), minutes(1))
+                            .orElseThrow(() -> refuse("the return is not confirmed yet; a label may still be mailed"));
+                })
+                .inOrder();
     }
 
     // Inventory management

@@ -54,6 +54,16 @@ public record Return(
             @Nullable String reason) {}
 
     /**
+     * Starts the one return of an order that support may grant, and answers with it.
+     *
+     * @param order the order
+     * @param amount the price of the returned goods
+     * @param reason the customer's reason
+     */
+    @Verb(value = "start", reply = Return.class)
+    public record Start(@Subject String order, @AtLeast(0) BigDecimal amount, String reason) {}
+
+    /**
      * The returned parcel has arrived.
      *
      * @param id the return's id
