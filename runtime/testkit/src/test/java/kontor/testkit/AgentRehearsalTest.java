@@ -56,7 +56,10 @@ class AgentRehearsalTest {
     }
 
     private static List<JsonNode> turns(Rehearsed world) {
-        return world.calls().stream().filter(call -> call.operation().equals("turn")).map(Call::request).toList();
+        return world.calls().stream()
+                .filter(call -> call.operation().equals("turn"))
+                .map(Call::request)
+                .toList();
     }
 
     /** Returns the results of the calls that the model made in its first turn. */
@@ -77,13 +80,19 @@ class AgentRehearsalTest {
         hotel(books("boat", 40).and(calls($.Trip.cancel, new Trip.Cancel("ada-1"))), DONE)
                 .when($.Trip.ask, ASK)
                 .thenAnswers($.Trip.ask, said -> said.text().equals("Done."))
-                .thenCreates($.Trip, trip -> trip.id().equals("boat") && trip.guest().equals("ada"))
+                .thenCreates(
+                        $.Trip, trip -> trip.id().equals("boat") && trip.guest().equals("ada"))
                 .then(world -> {
-                    assertThat(world.history($.Trip, "boat").getLast().cause().by()).isEqualTo("agent:concierge");
-                    assertThat(world.history($.Trip, "ada-1").getLast().cause().by()).isEqualTo("agent:concierge");
+                    assertThat(world.history($.Trip, "boat").getLast().cause().by())
+                            .isEqualTo("agent:concierge");
+                    assertThat(world.history($.Trip, "ada-1").getLast().cause().by())
+                            .isEqualTo("agent:concierge");
                     assertThat(told(world).at("/0/result/id").asText()).isEqualTo("boat");
                     assertThat(turns(world).toString()).doesNotContain("open-sesame");
-                    assertThat(turns(world).getFirst().at("/tools/0/parameters/properties").fieldNames())
+                    assertThat(turns(world)
+                                    .getFirst()
+                                    .at("/tools/0/parameters/properties")
+                                    .fieldNames())
                             .toIterable()
                             .containsExactly("id", "price");
                 });
@@ -92,7 +101,13 @@ class AgentRehearsalTest {
     @Test
     void aCrashAtAnyStepRepeatsNoToolAndNoTurnWhoseAnswerWasRecorded() {
         var scripts = new ModelScripts();
-        scripts.add(null, List.of(lists($.Trip, Map.of()), calls("fly", Map.of()), books("a", 5).and(books("b", 6)), DONE));
+        scripts.add(
+                null,
+                List.of(
+                        lists($.Trip, Map.of()),
+                        calls("fly", Map.of()),
+                        books("a", 5).and(books("b", 6)),
+                        DONE));
         var model = RehearsalModel.model(List.of(Concierge.class));
         var points = CrashAt.never();
         var plays = new ArrayList<>(List.of(points));
@@ -102,7 +117,8 @@ class AgentRehearsalTest {
             var play = new Playthrough(model, outside, crash, Rehearsal.START);
             play.play(List.of(new StoryEvent.When($.Trip.ask, ASK)));
             var world = new Rehearsed(play);
-            var paid = turns(world).stream().collect(groupingBy(turn -> turn.get("turn").asInt(), counting()));
+            var paid = turns(world).stream()
+                    .collect(groupingBy(turn -> turn.get("turn").asInt(), counting()));
 
             assertThat(world.sent($.Trip.book)).extracting(Trip.Book::id).containsExactly("a", "b");
             assertThat(world.answers($.Trip.ask)).containsExactly(new Said("Done."));
@@ -110,7 +126,9 @@ class AgentRehearsalTest {
             assertThat(paid).containsOnlyKeys(1, 2, 3, 4);
             // An answer that is still on its way to the disk is lost with the node.
             var mayLoseOne = i > 0 && crash.point().kind() == Point.Kind.AFTER_CALL;
-            assertThat(turns(world)).as(i == 0 ? "no crash" : crash.point().toString()).hasSize(mayLoseOne ? 5 : 4);
+            assertThat(turns(world))
+                    .as(i == 0 ? "no crash" : crash.point().toString())
+                    .hasSize(mayLoseOne ? 5 : 4);
             if (i == 0) {
                 points.distinctPoints().forEach(point -> plays.add(CrashAt.point(point)));
             }
@@ -122,10 +140,14 @@ class AgentRehearsalTest {
     void aStepRecordsOnlyWhatIsNewAndTheModelGetsTheWholeDialogue() {
         var outside = new OutsideWorld(
                 Map.of("ai.turn", (request, turn) -> (turn < 4 ? books("t-" + turn, 5) : DONE).answer(turn)), Map.of());
-        var play = new Playthrough(RehearsalModel.model(List.of(Concierge.class)), outside, CrashAt.never(), Rehearsal.START);
+        var play = new Playthrough(
+                RehearsalModel.model(List.of(Concierge.class)), outside, CrashAt.never(), Rehearsal.START);
         play.play(List.of(new StoryEvent.When($.Trip.ask, ASK)));
         var world = new Rehearsed(play);
-        var run = world.runs().stream().filter(one -> one.rule().endsWith(".ask")).findFirst().orElseThrow();
+        var run = world.runs().stream()
+                .filter(one -> one.rule().endsWith(".ask"))
+                .findFirst()
+                .orElseThrow();
 
         var last = join(play.store().run(run.id())).orElseThrow().steps().stream()
                 .filter(step -> step.target().equals("ai.turn"))
@@ -142,8 +164,12 @@ class AgentRehearsalTest {
                 .when($.Trip.ask, ASK)
                 .after(days(1))
                 .then(world -> {
-                    assertThat(world.sent($.Trip.book)).extracting(Trip.Book::id).containsExactly("cheap");
-                    assertThat(world.list($.Task).getFirst().data()).containsEntry("id", "dear").containsEntry("guest", "ada");
+                    assertThat(world.sent($.Trip.book))
+                            .extracting(Trip.Book::id)
+                            .containsExactly("cheap");
+                    assertThat(world.list($.Task).getFirst().data())
+                            .containsEntry("id", "dear")
+                            .containsEntry("guest", "ada");
                 })
                 .whenSeeing($.Task.complete, world -> decision(world, "approved"))
                 .afterCrashAtEveryStep()
@@ -187,7 +213,8 @@ class AgentRehearsalTest {
             list_Trip        | {"where":{"gest":"bob"}}                 | KON-4132 | no field 'gest'
             list_Trip        | {"sort":"colour"}                        | KON-4132 | no field 'colour'
             """)
-    void aCallThatIsNotAllowedIsStoppedAndTheModelAndTheRunAreToldWhy(String tool, String arguments, String code, String why) {
+    void aCallThatIsNotAllowedIsStoppedAndTheModelAndTheRunAreToldWhy(
+            String tool, String arguments, String code, String why) {
         hotel(calls(tool, Json.parse(arguments)))
                 .when($.Trip.ask, ASK)
                 .thenNothingSends($.Trip.book)
@@ -213,7 +240,10 @@ class AgentRehearsalTest {
 
     @Test
     void manyRowsAreCutWithANoteAndManyCallsAreStopped() {
-        var many = IntStream.range(0, 40).mapToObj(_ -> lists($.Trip, Map.of())).reduce(ModelTurn::and).orElseThrow();
+        var many = IntStream.range(0, 40)
+                .mapToObj(_ -> lists($.Trip, Map.of()))
+                .reduce(ModelTurn::and)
+                .orElseThrow();
         var hotel = hotel(many, DONE);
         IntStream.range(0, 30).forEach(i -> hotel.given($.Trip, new Trip("more-" + i, "ada", money("1"))));
 
@@ -265,7 +295,8 @@ class AgentRehearsalTest {
         hotel(answers(Map.of("txt", "Done.")), DONE)
                 .when($.Trip.ask, ASK)
                 .thenAnswers($.Trip.ask, said -> said.text().equals("Done."))
-                .then(world -> assertThat(turns(world).get(1).get("problems").toString()).contains("/text"));
+                .then(world -> assertThat(turns(world).get(1).get("problems").toString())
+                        .contains("/text"));
     }
 
     @Test
@@ -281,7 +312,9 @@ class AgentRehearsalTest {
                 .after(hours(1))
                 .thenAnswers($.Trip.ask, _ -> true)
                 .then(world -> {
-                    assertThat(turns(world)).extracting(turn -> turn.get("turn").asInt()).containsExactly(1, 2, 2);
+                    assertThat(turns(world))
+                            .extracting(turn -> turn.get("turn").asInt())
+                            .containsExactly(1, 2, 2);
                     assertThat(world.sent($.Trip.book)).hasSize(1);
                 });
     }
@@ -291,15 +324,19 @@ class AgentRehearsalTest {
         var hotel = hotel(DONE).scripting("Hello", answers("Hi"));
         IntStream.rangeClosed(1, 22).forEach(i -> hotel.when($.Trip.ask, new Ask("ada", "No. " + i)));
 
-        hotel.when($.Trip.ask, new Ask("bob", "Mine")).when($.Trip.chat, new Ask("ada", "Hello")).then(world -> {
-            var earlier = turns(world).stream().map(turn -> turn.at("/$dialogue/earlier").findValuesAsText("question")).toList();
-            assertThat(earlier.get(21)).hasSize(20).startsWith("No. 2").endsWith("No. 21");
-            assertThat(earlier.subList(22, 24)).containsOnly(List.of());
-            assertThat(world.list($.AgentExchange))
-                    .filteredOn(one -> one.agent().equals("Concierge.chat"))
-                    .extracting(AgentExchange::conversation, AgentExchange::answer)
-                    .containsExactly(tuple("Guest/ada", "Hi"));
-        });
+        hotel.when($.Trip.ask, new Ask("bob", "Mine"))
+                .when($.Trip.chat, new Ask("ada", "Hello"))
+                .then(world -> {
+                    var earlier = turns(world).stream()
+                            .map(turn -> turn.at("/$dialogue/earlier").findValuesAsText("question"))
+                            .toList();
+                    assertThat(earlier.get(21)).hasSize(20).startsWith("No. 2").endsWith("No. 21");
+                    assertThat(earlier.subList(22, 24)).containsOnly(List.of());
+                    assertThat(world.list($.AgentExchange))
+                            .filteredOn(one -> one.agent().equals("Concierge.chat"))
+                            .extracting(AgentExchange::conversation, AgentExchange::answer)
+                            .containsExactly(tuple("Guest/ada", "Hi"));
+                });
     }
 
     @Test

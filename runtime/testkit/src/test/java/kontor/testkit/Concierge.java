@@ -20,22 +20,32 @@ import kontor.testkit.words.Trip.Said;
 
 /** A hotel's desk, at which an agent books and cancels trips. */
 public final class Concierge implements Business {
-    final Rule ask = on($.Trip.ask, ask -> ai.agent("You book trips.")
-            .named("concierge")
-            .tools($.Trip.book, $.Trip.cancel)
-            .fixing($.Trip.book, "guest", ask.guest())
-            .allowing($.Trip.cancel, trip -> db.get($.Trip, trip.id()).guest().equals(ask.guest()), "not this guest's")
-            .approving(
-                    $.Trip.book,
-                    Question.approval("trip", "Book it?").to("desk@example.com").within(days(2)),
-                    trip -> trip.price().compareTo(money("100")) > 0)
-            .reading($.Trip, $.Trip.guest.is(ask.guest()))
-            .budget(4, money("0.50"))
-            .conversation(ask.guest())
-            .ask(ask.text(), Said.class));
+    final Rule ask = on(
+            $.Trip.ask,
+            ask -> ai.agent("You book trips.")
+                    .named("concierge")
+                    .tools($.Trip.book, $.Trip.cancel)
+                    .fixing($.Trip.book, "guest", ask.guest())
+                    .allowing(
+                            $.Trip.cancel,
+                            trip -> db.get($.Trip, trip.id()).guest().equals(ask.guest()),
+                            "not this guest's")
+                    .approving(
+                            $.Trip.book,
+                            Question.approval("trip", "Book it?")
+                                    .to("desk@example.com")
+                                    .within(days(2)),
+                            trip -> trip.price().compareTo(money("100")) > 0)
+                    .reading($.Trip, $.Trip.guest.is(ask.guest()))
+                    .budget(4, money("0.50"))
+                    .conversation(ask.guest())
+                    .ask(ask.text(), Said.class));
 
-    final Rule chat = on($.Trip.chat, ask -> new Said(
-            ai.agent("You chat.").conversation(Ref.to(Guest.class, ask.guest())).ask(ask.text())));
+    final Rule chat = on(
+            $.Trip.chat,
+            ask -> new Said(ai.agent("You chat.")
+                    .conversation(Ref.to(Guest.class, ask.guest()))
+                    .ask(ask.text())));
 
     final Rule tinker = on($.Trip.tinker, ask -> mistaken(ask.text()).ask("?", Said.class));
 

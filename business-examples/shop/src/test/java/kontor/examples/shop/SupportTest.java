@@ -47,13 +47,17 @@ class SupportTest {
     @Test
     void aSmallReturnIsStartedAtOnce() {
         asking(ADA.id(), returns("50.00"))
-                .thenCreates($.Return, back -> back.amount().equals(money("50.00")))
+                .thenCreates($.Return, back -> back.amount().compareTo(money("50.00")) == 0)
                 .thenNothingCreates($.Task)
                 .thenAnswers($.Support.ask, reply -> reply.text().equals("Done."))
                 .then(world -> {
                     assertThat(told(world, 2)).contains("TRACK-o-1");
                     assertThat(mails(world)).containsExactly("return-label to ada@example.com");
-                    assertThat(world.history($.Return, "support-o-1").getFirst().cause().by()).isEqualTo("agent:support");
+                    assertThat(world.history($.Return, "support-o-1")
+                                    .getFirst()
+                                    .cause()
+                                    .by())
+                            .isEqualTo("agent:support");
                 });
     }
 
@@ -61,8 +65,10 @@ class SupportTest {
     void aLargerOneWaitsForApproval() {
         asking(ADA.id(), returns("50.01"))
                 .thenNothingCreates($.Return)
-                .whenSeeing($.Task.complete, world -> new Task.Complete(world.list($.Task).getFirst().id(), "approved", null))
-                .thenCreates($.Return, back -> back.amount().equals(money("50.01")))
+                .whenSeeing(
+                        $.Task.complete,
+                        world -> new Task.Complete(world.list($.Task).getFirst().id(), "approved", null))
+                .thenCreates($.Return, back -> back.amount().compareTo(money("50.01")) == 0)
                 .thenNothingFails();
     }
 
@@ -76,9 +82,12 @@ class SupportTest {
 
     @Test
     void theOrderOfAnotherCustomerIsNeitherSeenNorReturned() {
-        asking(BOB.id(), returns("120")).thenNothingSends($.Return.start).thenNothingCreates($.Task).then(world -> {
-            assertThat(told(world, 2)).doesNotContain("o-1");
-            assertThat(told(world, 3)).contains("KON-4133", "the customer has no such order");
-        });
+        asking(BOB.id(), returns("120"))
+                .thenNothingSends($.Return.start)
+                .thenNothingCreates($.Task)
+                .then(world -> {
+                    assertThat(told(world, 2)).doesNotContain("o-1");
+                    assertThat(told(world, 3)).contains("KON-4133", "the customer has no such order");
+                });
     }
 }

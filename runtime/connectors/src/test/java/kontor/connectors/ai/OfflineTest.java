@@ -39,10 +39,13 @@ class OfflineTest {
 
     @Test
     void aSimulatedAgentOnlyReadsAndProductionHasNone() throws Exception {
-        var request = Json.parse("{\"$dialogue\":{\"tools\":[{\"name\":\"send_Order_cancel\"},{\"name\":\"list_Order\"}]}}");
+        var request =
+                Json.parse("{\"$dialogue\":{\"tools\":[{\"name\":\"send_Order_cancel\"},{\"name\":\"list_Order\"}]}}");
 
-        assertThat(connector(Offline.ANSWERS).call("turn", request, "k").findValuesAsText("tool")).containsExactly("list_Order");
-        assertThatThrownBy(() -> connector(Offline.REFUSED).call("turn", request, "k")).hasMessageContaining("no language model");
+        assertThat(connector(Offline.ANSWERS).call("turn", request, "k").findValuesAsText("tool"))
+                .containsExactly("list_Order");
+        assertThatThrownBy(() -> connector(Offline.REFUSED).call("turn", request, "k"))
+                .hasMessageContaining("no language model");
     }
 
     @Test

@@ -75,10 +75,16 @@ class ToolCallingTest {
 
     /** Answers the first call of a turn with a result, and any other with an error. */
     private void answer(JsonNode said) {
-        var results = dialogue.withArrayProperty("turns").addObject().<ObjectNode>set("said", said).putArray("results");
+        var results = dialogue.withArrayProperty("turns")
+                .addObject()
+                .<ObjectNode>set("said", said)
+                .putArray("results");
         for (var call : said.get("calls")) {
             var member = results.isEmpty() ? "result" : "error";
-            results.addObject().put("id", call.get("id").asText()).put("tool", "pay").put(member, results.size());
+            results.addObject()
+                    .put("id", call.get("id").asText())
+                    .put("tool", "pay")
+                    .put(member, results.size());
         }
     }
 
@@ -95,13 +101,18 @@ class ToolCallingTest {
                  {'id':'b','type':'function','function':{'name':'pay','arguments':'{broken'}}]}""", "tool_calls");
         var said = turn(connector);
 
-        assertThat(said.get("calls")).isEqualTo(json(
-                "[{'id':'a','tool':'pay','arguments':{'amount':1.10}},{'id':'b','tool':'pay','arguments':'{broken'}]"));
+        assertThat(said.get("calls"))
+                .isEqualTo(
+                        json(
+                                "[{'id':'a','tool':'pay','arguments':{'amount':1.10}},{'id':'b','tool':'pay','arguments':'{broken'}]"));
         assertThat(said.get("cost").decimalValue()).isEqualByComparingTo("0.0075");
-        assertThat(sent().get("tools")).isEqualTo(json(
-                "[{'type':'function','function':{'name':'pay','description':'Pays.','parameters':" + PARAMETERS + "}}]"));
+        assertThat(sent().get("tools"))
+                .isEqualTo(json("[{'type':'function','function':{'name':'pay','description':'Pays.','parameters':"
+                        + PARAMETERS + "}}]"));
         assertThat(sent().has("response_format")).isFalse();
-        assertThat(sent().at("/messages/0/content").asText()).startsWith("Be brief.").contains("\"approved\"");
+        assertThat(sent().at("/messages/0/content").asText())
+                .startsWith("Be brief.")
+                .contains("\"approved\"");
 
         answer(said);
         completes("{'role':'assistant','content':'```json {\\'approved\\':true} ```'}", "stop");
@@ -124,14 +135,16 @@ class ToolCallingTest {
                  {'id':'a','type':'function','function':{'name':'pay','arguments':'{}'}}]}""", "length");
 
         assertThatThrownBy(() -> turn(connector(Kind.OPENAI)))
-                .isInstanceOfSatisfying(KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4407"));
+                .isInstanceOfSatisfying(
+                        KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4407"));
     }
 
     @Test
     void aModelThatTakesToolsOnlyInResponsesIsAskedThereWithItsEncryptedReasoning() throws Exception {
         var connector = connector(Kind.OPENAI);
         SERVER.stubFor(post("/v1/chat/completions")
-                .willReturn(badRequest().withBody("{\"error\":{\"message\":\"To use function tools, use /v1/responses\"}}")));
+                .willReturn(badRequest()
+                        .withBody("{\"error\":{\"message\":\"To use function tools, use /v1/responses\"}}")));
         answers("/v1/responses", """
                 {'id':'r','model':'model-1','status':'completed','usage':{'input_tokens':2000,'output_tokens':500},
                  'output':[{'type':'reasoning','id':'rs','summary':[],'encrypted_content':'gAAA'},
@@ -143,8 +156,9 @@ class ToolCallingTest {
 
         assertThat(turn(connector).get("value")).isEqualTo(json("{'approved':true}"));
         assertThat(SERVER.getAllServeEvents()).hasSize(3);
-        assertThat(sent().get("tools")).isEqualTo(json(
-                "[{'type':'function','name':'pay','description':'Pays.','strict':false,'parameters':" + PARAMETERS + "}]"));
+        assertThat(sent().get("tools"))
+                .isEqualTo(json("[{'type':'function','name':'pay','description':'Pays.','strict':false,'parameters':"
+                        + PARAMETERS + "}]"));
         assertThat(sent().get("store").asBoolean(true)).isFalse();
         assertThat(sent().get("max_output_tokens").asInt()).isEqualTo(300);
         assertThat(sent().at("/text/format/schema")).isEqualTo(Json.parse(ModelServer.BOUND));
@@ -158,7 +172,8 @@ class ToolCallingTest {
         writes(BLOCKS, "tool_use");
         var said = turn(connector);
 
-        assertThat(said.at("/calls/0/arguments/amount").decimalValue()).isEqualTo(new BigDecimal("12345678901234567.89"));
+        assertThat(said.at("/calls/0/arguments/amount").decimalValue())
+                .isEqualTo(new BigDecimal("12345678901234567.89"));
         assertThat(said.get("value").asText()).isEqualTo("Looking.");
         assertThat(sent().at("/tools/0/input_schema")).isEqualTo(json(PARAMETERS));
         assertThat(sent().at("/output_config/format/type").asText()).isEqualTo("json_schema");
@@ -185,7 +200,8 @@ class ToolCallingTest {
 
         turn(connector);
         assertThat(SERVER.getAllServeEvents()).hasSize(3);
-        assertThat(sent().at("/messages/3/content").findValuesAsText("type")).containsExactly("text", "tool_use", "tool_use");
+        assertThat(sent().at("/messages/3/content").findValuesAsText("type"))
+                .containsExactly("text", "tool_use", "tool_use");
 
         ((ObjectNode) dialogue.at("/turns/0/said/echo")).put("of", "other/model");
         turn(connector);
@@ -208,7 +224,8 @@ class ToolCallingTest {
         assertThat(sent().has("format")).isFalse();
         assertThat(sent().at("/tools/0/function/parameters")).isEqualTo(json(PARAMETERS));
         assertThat(sent().at("/messages/4/thinking").asText()).isEqualTo("Two.");
-        assertThat(sent().at("/messages/4/tool_calls/1/function")).isEqualTo(json("{'name':'pay','arguments':{'amount':2}}"));
+        assertThat(sent().at("/messages/4/tool_calls/1/function"))
+                .isEqualTo(json("{'name':'pay','arguments':{'amount':2}}"));
         assertThat(sent().at("/messages/5"))
                 .isEqualTo(json("{'role':'tool','tool_name':'pay','tool_call_id':'call_1_0','content':'1'}"));
     }

@@ -1,7 +1,5 @@
 package kontor.kernel.run;
 
-import kontor.kernel.personal.PersonalData;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.List;
@@ -10,11 +8,13 @@ import java.util.TreeSet;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.Persons;
 import kontor.sdk.Do;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.AgentExchange;
 import kontor.sdk.spi.AgentPlan;
+import org.jspecify.annotations.Nullable;
 
 /** The conversation that an agent continues: its last exchanges, and the persons that it belongs to. */
 final class AgentMemory {

@@ -98,7 +98,11 @@ class FlowTest {
                     db.update($.Task, "t", $.Task.reason.to(note.ask("?")));
                 }))
                 .containsExactlyInAnyOrder(
-                        "sends Payment.charge", "sends Refund.process", "waits Task.completed", "calls ai.agent", "writes Task.updated");
+                        "sends Payment.charge",
+                        "sends Refund.process",
+                        "waits Task.completed",
+                        "calls ai.agent",
+                        "writes Task.updated");
     }
 
     @Test

@@ -38,11 +38,13 @@ class AgentTest {
                         .edit("$.Rental.book", "$.Rental.reserve"));
                 Yard.approve(desk, run);
 
-                assertThat(desk.awaitState(run, "completed").at("/result/text").asText()).startsWith("Booked");
+                assertThat(desk.awaitState(run, "completed").at("/result/text").asText())
+                        .startsWith("Booked");
                 assertThat(yard.requests()).hasSize(5);
                 var rentals = desk.get("/db/Rental").get("items");
                 assertThat(rentals.findValuesAsText("renter")).containsExactly("ada");
-                assertThat(desk.get("/db/Rental/" + rentals.at("/0/id").asText() + "/history").findValuesAsText("by"))
+                assertThat(desk.get("/db/Rental/" + rentals.at("/0/id").asText() + "/history")
+                                .findValuesAsText("by"))
                         .containsOnly("agent:Yard.assistant");
             }
         }
@@ -51,11 +53,15 @@ class AgentTest {
     @Test
     void aRunThatHasSpentItsBudgetContinuesWithALargerOneAndPaysNoTurnAgain() throws Exception {
         try (var yard = new Yard();
-                var stage = new Stage(folder, Yard.SOURCES.edit("days() > 7", "days() > 70").edit("0.50", "0.005"), yard.settings())) {
+                var stage = new Stage(
+                        folder,
+                        Yard.SOURCES.edit("days() > 7", "days() > 70").edit("0.50", "0.005"),
+                        yard.settings())) {
             var desk = stage.operator();
             var run = desk.send("Renter.ask", "{'renter':'ada','text':'A digger, please'}");
 
-            assertThat(desk.awaitState(run, "failed").at("/error/detail").asText()).contains("spent 0.006 of its budget of 0.005");
+            assertThat(desk.awaitState(run, "failed").at("/error/detail").asText())
+                    .contains("spent 0.006 of its budget of 0.005");
             assertThat(desk.count("Rental", "{}")).isZero();
 
             stage.deploy(Yard.SOURCES.edit("days() > 7", "days() > 70"));
@@ -69,7 +75,8 @@ class AgentTest {
 
     @Test
     void aConversationIsRememberedEncryptedAndForgottenWithItsPersonAlone() throws Exception {
-        var sources = Yard.SOURCES.edit("@Personal String text", "String text")
+        var sources = Yard.SOURCES
+                .edit("@Personal String text", "String text")
                 .type("yard.Driver", "@Noun public record Driver(String id, @Personal String name) {}");
         try (var yard = new Yard();
                 var stage = new Stage(folder, sources, yard.settings())) {
@@ -83,13 +90,17 @@ class AgentTest {
                 desk.awaitState(run, "completed");
             }
             var waiting = Yard.ask(desk, "ada", "Another one");
-            assertThat(yard.requests().getLast().toString()).contains("Question of ada", "quarrelsome").doesNotContain("bob");
-            assertThat(Practice.filesWith(folder.resolve("data"), List.of("quarrelsome", "I will book it"))).isEmpty();
+            assertThat(yard.requests().getLast().toString())
+                    .contains("Question of ada", "quarrelsome")
+                    .doesNotContain("bob");
+            assertThat(Practice.filesWith(folder.resolve("data"), List.of("quarrelsome", "I will book it")))
+                    .isEmpty();
 
             desk.write("POST", "/db/Renter/ada/forget", "");
             Yard.approve(desk, waiting);
 
-            assertThat(desk.awaitState(waiting, "refused").at("/error/code").asText()).isEqualTo("KON-3601");
+            assertThat(desk.awaitState(waiting, "refused").at("/error/code").asText())
+                    .isEqualTo("KON-3601");
             assertThat(desk.get("/db/AgentExchange").findValuesAsText("question"))
                     .containsExactlyInAnyOrder("[forgotten]", "Question of bob");
             assertThat(runsAbout(desk, "ada")).doesNotContain("Question of", "Another one", "quarrelsome");
@@ -98,7 +109,9 @@ class AgentTest {
     }
 
     private static String runsAbout(Operator desk, String renter) {
-        return desk.get("/runs?rule=Yard.assistant").get("items").valueStream()
+        return desk.get("/runs?rule=Yard.assistant")
+                .get("items")
+                .valueStream()
                 .filter(run -> run.get("subject").asText().equals(renter))
                 .map(run -> desk.get("/runs/" + run.get("id").asText()))
                 .toList()
@@ -109,7 +122,9 @@ class AgentTest {
     void aBusinessKeepsItsOwnAgentExchange() {
         var jar = Sources.of("estate", "Estate")
                 .type("estate.AgentExchange", "@Noun public record AgentExchange(String id, String agent) {}")
-                .type("estate.Estate", "public class Estate implements Business { final Rule a = on($.AgentExchange.created, one -> {}); }")
+                .type(
+                        "estate.Estate",
+                        "public class Estate implements Business { final Rule a = on($.AgentExchange.created, one -> {}); }")
                 .jar(folder);
 
         var model = Businesses.load(List.of(jar)).code().model();

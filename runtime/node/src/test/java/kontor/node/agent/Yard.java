@@ -93,7 +93,9 @@ public final class Yard implements AutoCloseable {
     /** Sends a renter's question, and returns its run once that waits for approval. */
     public static String ask(Operator desk, String renter, String text) {
         var run = desk.send("Renter.ask", "{'renter':'%s','text':'%s'}".formatted(renter, text));
-        Operator.await(() -> desk.get("/runs/" + run), one -> one.findValuesAsText("kind").contains("next"));
+        Operator.await(
+                () -> desk.get("/runs/" + run),
+                one -> one.findValuesAsText("kind").contains("next"));
         return run;
     }
 

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 public record Trip(String id, String guest, BigDecimal price) {
     /** Books a trip. */
     @Verb(reply = Booked.class)
-    public record Book(@Subject String id, @Was("visitor") String guest, @AtLeast(0) BigDecimal price) {}
+    public record Book(
+            @Subject String id,
+            @Was("visitor") String guest,
+            @AtLeast(0) BigDecimal price) {}
 
     /** The confirmation, with the code of the boat's gate. */
     public record Booked(String id, @Secret @Nullable String gate) {}
@@ -24,7 +27,9 @@ public record Trip(String id, String guest, BigDecimal price) {
     public record Cancel(@Subject String id) {}
 
     /** A guest writes to the desk. */
-    @Verb(value = {"ask", "chat", "tinker"}, reply = Said.class)
+    @Verb(
+            value = {"ask", "chat", "tinker"},
+            reply = Said.class)
     public record Ask(@Subject String guest, String text) {}
 
     /** The desk's answer. */
