@@ -32,5 +32,8 @@ public final class Names {
     /** The member with the whole dialogue, which the connector gets beside the recorded request of such a step. */
     public static final String DIALOGUE = "$dialogue";
 
+    /** The member of such a request with the nouns and verbs whose data the turn may quote. */
+    public static final String SOURCES = "sources";
+
     private Names() {}
 }

@@ -15,6 +15,7 @@ import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Guest;
+import kontor.testkit.words.Locker;
 import kontor.testkit.words.Trip;
 import kontor.testkit.words.Trip.Said;
 
@@ -47,6 +48,28 @@ public final class Concierge implements Business {
                     .conversation(Ref.to(Guest.class, ask.guest()))
                     .ask(ask.text())));
 
+    final Rule errand = on(
+                    $.Trip.errand,
+                    ask -> ai.agent("You run errands.")
+                            .tools($.Email.send, $.Trip.equip, $.Trip.cancel)
+                            .fixing($.Email.send, "to", ask.guest() + "@example.com")
+                            .allowing(
+                                    $.Trip.cancel,
+                                    trip -> db.find($.Trip, trip.id()).isPresent(),
+                                    "there is no such trip")
+                            .approving($.Trip.cancel, "desk@example.com")
+                            .reading($.Voucher, $.Voucher.guest.is(ask.guest()))
+                            .ask(ask.text(), Said.class))
+            .concurrency(1)
+            .shared("desk");
+
+    final Rule equip = on($.Trip.equip, wanted -> {
+                db.create($.Locker, new Locker(wanted.locker(), wanted.badge(), null));
+                return new Said("Equipped.");
+            })
+            .concurrency(1)
+            .shared("desk");
+
     final Rule tinker = on($.Trip.tinker, ask -> mistaken(ask.text()).ask("?", Said.class));
 
     final Rule book = on($.Trip.book, wanted -> {
@@ -67,6 +90,7 @@ public final class Concierge implements Business {
         var agent = ai.agent("?").tools($.Trip.book);
         return switch (how) {
             case "approving" -> agent.approving($.Trip.cancel, "desk@example.com");
+            case "choice" -> agent.approving($.Trip.book, Question.choice("trip", "Book it?", "yes", "no"), _ -> true);
             case "component" -> agent.fixing($.Trip.book, "geust", "ada");
             case "value" -> agent.fixing($.Trip.book, "guest", 7);
             case "twice" -> agent.reading($.Trip, $.Trip.guest.is("ada")).reading($.Trip);

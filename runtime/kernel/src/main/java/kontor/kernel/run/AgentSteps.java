@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import kontor.kernel.Names;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.Shapes;
@@ -56,6 +57,7 @@ final class AgentSteps {
                 .put("maxTokens", plan.maxTokens());
         opening.set("schema", type == String.class ? Json.of(null) : JsonSchema.of(Shapes.struct(type)));
         opening.set("granted", tools.grants());
+        opening.set(Names.SOURCES, tools.sources());
         if (!plan.files().isEmpty()) {
             opening.set("files", Json.of(plan.files()));
         }

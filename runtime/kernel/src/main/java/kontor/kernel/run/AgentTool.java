@@ -25,6 +25,9 @@ interface AgentTool {
 
     String name();
 
+    /** Returns the name of its noun or verb. */
+    String source();
+
     String description();
 
     /** Returns the JSON Schema of its arguments. */

@@ -28,9 +28,10 @@ final class AgentTools {
     AgentTools(AgentPlan plan, String agent, Steps steps, MessageSteps messages, EntitySteps entities) {
         this.steps = steps;
         var verbs = plan.all(AgentPlan.Tool.class);
-        verbs.forEach(
-                one -> add(new SendTool<>(one.verb(), one.description(), plan, "agent:" + agent, steps, messages)));
-        plan.all(AgentPlan.Rows.class).forEach(rows -> add(new ListTool(rows, steps, entities)));
+        var files = new ShownFiles(plan.files());
+        var by = "agent:" + agent;
+        verbs.forEach(one -> add(new SendTool<>(one.verb(), one.description(), plan, by, files, steps, messages)));
+        plan.all(AgentPlan.Rows.class).forEach(rows -> add(new ListTool(rows, files, steps, entities)));
         for (var restriction : plan.all(AgentPlan.Restriction.class)) {
             var name = restriction.tool().name();
             if (verbs.stream().noneMatch(one -> one.verb().name().equals(name))) {
@@ -61,6 +62,11 @@ final class AgentTools {
         var grants = Json.object();
         tools.forEach((name, tool) -> grants.set(name, tool.grant()));
         return grants;
+    }
+
+    /** Returns the nouns and verbs whose data the model may get. */
+    JsonNode sources() {
+        return Json.of(tools.values().stream().map(AgentTool::source).toList());
     }
 
     @Nullable

@@ -39,6 +39,7 @@ final class AgentTurns {
         var question = Ids.hash(
                 opening.path("instructions").asText(), opening.path("prompt").asText());
         var request = Json.object().<ObjectNode>set("agent", opening.get("agent"));
+        request.set(Names.SOURCES, opening.get(Names.SOURCES));
         return take(request.put("turn", turns.size() + 1).put("of", question).set(member, told));
     }
 

@@ -204,21 +204,23 @@ final class EntitySteps {
     }
 
     List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
-        return list(noun, Filters.of(noun, where), sort, limit);
+        return list(noun, Filters.of(noun, where), sort, limit, OVER_LIMIT);
     }
 
-    List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit) {
+    /** Lists entities; the one with which they have {@code enoughBytes} is the last. */
+    List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit, long enoughBytes) {
         var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
         var request = Json.object().put("limit", limit);
         request.set("where", Filters.json(filter));
         request.set("sort", Json.of(sort));
-        var rows = Values.done(steps.read(StepKind.LIST, noun.name(), request, _ -> readRows(noun, filter, sort, max)));
+        var rows = Values.done(
+                steps.read(StepKind.LIST, noun.name(), request, _ -> readRows(noun, filter, sort, max, enoughBytes)));
         var result = new ArrayList<JsonNode>();
         rows.forEach(result::add);
         return result;
     }
 
-    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max) {
+    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max, long enoughBytes) {
         var noun = steps.newest(own);
         var filter = FilterTranslation.of(own, noun, where);
         var sort = order.stream()
@@ -232,11 +234,13 @@ final class EntitySteps {
             var page = StoreRefusal.await(
                     host, host.store().rows(noun.name(), filter, sort, Math.min(1_000, max - rows.size()), cursor));
             for (var row : page.items()) {
-                rows.add(row.entity().state());
-                bytes += Sizes.of(row.entity().state());
+                if (bytes < enoughBytes) {
+                    rows.add(row.entity().state());
+                    bytes += Sizes.of(row.entity().state());
+                }
             }
             cursor = page.cursor();
-        } while (cursor != null && rows.size() < max && bytes < OVER_LIMIT);
+        } while (cursor != null && rows.size() < max && bytes < enoughBytes);
         return rows.size() > Limits.ROWS
                 ? new Refused(
                         Code.TOO_MANY_ROWS,

@@ -35,12 +35,14 @@ final class ListTool implements AgentTool {
                     FieldShape.plain("limit", new Shape.Whole(32), false)),
             false);
 
+    private final ShownFiles files;
     private final Steps steps;
     private final EntitySteps entities;
     private final NounModel noun;
     private final Filter readable;
 
-    ListTool(AgentPlan.Rows rows, Steps steps, EntitySteps entities) {
+    ListTool(AgentPlan.Rows rows, ShownFiles files, Steps steps, EntitySteps entities) {
+        this.files = files;
         this.steps = steps;
         this.entities = entities;
         this.noun = entities.noun(rows.noun().name());
@@ -50,6 +52,11 @@ final class ListTool implements AgentTool {
     @Override
     public String name() {
         return ToolNames.of("list", noun.name());
+    }
+
+    @Override
+    public String source() {
+        return noun.name();
     }
 
     @Override
@@ -95,16 +102,20 @@ final class ListTool implements AgentTool {
     }
 
     private Outcome list(Filter filter, List<Sort<?>> sort, int limit) {
-        var found = entities.list(noun, filter, sort, limit + 1);
+        var found = entities.list(noun, filter, sort, limit + 1, MAX_RESULT + 1);
         var result = Json.object();
         var rows = result.putArray("rows");
         long bytes = 0;
         for (var state : found) {
-            var row = steps.entity(noun, state);
-            bytes += Sizes.of(row);
+            bytes += Sizes.of(state);
             if (rows.size() == limit || bytes > MAX_RESULT) {
-                return new Outcome.Done(result.put("note", "more rows match than are shown; narrow the condition"));
+                var note = rows.isEmpty()
+                        ? "the first row that matches is too large to be shown"
+                        : "more rows match than are shown; narrow the condition";
+                return new Outcome.Done(result.put("note", note));
             }
+            var row = steps.entity(noun, state);
+            files.show(noun.shape(), row);
             rows.add(row);
         }
         // It must not tell whether a row exists that the agent may not read.

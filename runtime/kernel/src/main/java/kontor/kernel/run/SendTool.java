@@ -20,6 +20,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.model.VerbModel;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.spi.AgentPlan;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Action;
@@ -29,18 +30,28 @@ import org.jspecify.annotations.Nullable;
 
 /** A verb as a tool. The model's arguments are checked like a message from outside. */
 final class SendTool<P> implements AgentTool {
+    private static final String AUDIENCE = "audience";
+
     private final Verb<P> verb;
     private final @Nullable String description;
     private final VerbModel model;
     private final MessageSteps messages;
     private final ToolConsent consent;
+    private final ShownFiles files;
     private final String by;
     private final ObjectNode fixed = Json.object();
 
     SendTool(
-            Verb<P> verb, @Nullable String description, AgentPlan plan, String by, Steps steps, MessageSteps messages) {
+            Verb<P> verb,
+            @Nullable String description,
+            AgentPlan plan,
+            String by,
+            ShownFiles files,
+            Steps steps,
+            MessageSteps messages) {
         this.verb = verb;
         this.description = description;
+        this.files = files;
         this.model = sendable(verb, steps);
         this.messages = messages;
         this.consent = new ToolConsent(verb, plan);
@@ -48,6 +59,11 @@ final class SendTool<P> implements AgentTool {
         plan.all(AgentPlan.Fixed.class).stream()
                 .filter(one -> one.tool().name().equals(verb.name()))
                 .forEach(one -> fix(one.component(), Json.of(one.value())));
+        // A mail to an audience would read rows that the agent may not, and reach all of them.
+        if (verb.payload() == Mail.class && !fixed.has(AUDIENCE)) {
+            fix(AUDIENCE, Json.of(null));
+        }
+        files.show(model.shape(), fixed);
     }
 
     private static VerbModel sendable(Verb<?> verb, Steps steps) {
@@ -79,6 +95,11 @@ final class SendTool<P> implements AgentTool {
     @Override
     public String name() {
         return ToolNames.of("send", verb.name());
+    }
+
+    @Override
+    public String source() {
+        return verb.name();
     }
 
     @Override
@@ -134,6 +155,10 @@ final class SendTool<P> implements AgentTool {
         } catch (KontorException e) {
             return AgentTool.misfit(List.of(new Problem("", Objects.toString(e.getMessage()))));
         }
+        var foreign = files.foreignIn(model.shape(), data);
+        if (foreign != null) {
+            return new Stopped(Code.AGENT_CALL_FORBIDDEN, foreign + ": this agent was not given that file");
+        }
         var stopped = consent.objection(payload);
         return stopped != null ? stopped : new Permitted(() -> messages.inTheNameOf(by, () -> send(payload)));
     }
@@ -152,14 +177,34 @@ final class SendTool<P> implements AgentTool {
 
     private Outcome answer(Outcome outcome) {
         return switch (outcome) {
-            case Done(var value) ->
-                new Done(
-                        Sizes.of(value) > MAX_RESULT
-                                ? Json.object().put("note", "it is done, but its answer is too long to be shown")
-                                : model.withoutSecrets(value));
-            case Refused refused when Refusals.isAnswer(refused.code(), true) -> refused;
+            case Done(var value) -> new Done(shown(value));
+            case Refused(var code, var detail)
+            when Refusals.isAnswer(code, true) ->
+                new Refused(code, Code.REFUSED_BY_RULE.is(code) ? detail : reason(code));
             // A command whose run has failed may be done in part, so the model must not try it again.
             case Refused failed -> throw failed.thrown();
         };
+    }
+
+    private JsonNode shown(JsonNode answer) {
+        if (Sizes.of(answer) > MAX_RESULT) {
+            return Json.object().put("note", "it is done, but its answer is too long to be shown");
+        }
+        var shown = model.withoutSecrets(answer);
+        if (model.reply() != null) {
+            files.show(model.reply(), shown);
+        }
+        return shown;
+    }
+
+    // Only a rule's own refusal is written for its caller. Others quote rows, their owners, or a partner's answer.
+    private static String reason(String code) {
+        if (Code.NO_ENTITY.is(code) || Code.ENTITY_DELETED.is(code)) {
+            return "something that the call needs does not exist";
+        }
+        if (Code.ENTITY_EXISTS.is(code) || Code.VALUE_TAKEN.is(code)) {
+            return "an id or a value that must be unique is taken";
+        }
+        return Code.VALUE_MISFIT.is(code) ? "a value would be outside its limits" : "the business has refused the call";
     }
 }

@@ -29,23 +29,37 @@ final class ToolConsent {
         this.restrictions = plan.all(Restriction.class).stream()
                 .filter(one -> one.tool().name().equals(verb.name()))
                 .toList();
+        for (var restriction : restrictions) {
+            if (restriction instanceof Approval<?> approval
+                    && !approval.question().outcomes().contains("approved")) {
+                throw AgentTool.misuse("asks about " + verb.name() + " with the outcomes "
+                        + approval.question().outcomes() + ", of which none approves; use Question.approval(...)");
+            }
+        }
     }
 
     /** Returns why a call may not be carried out, or null if it may. */
     @Nullable
     Stopped objection(Object payload) {
+        var stopped = rejection == null ? failedTest(payload) : rejection;
         for (var restriction : restrictions) {
-            if (rejection == null && restriction instanceof Guard<?> guard && !allows(guard, payload)) {
+            if (stopped == null && restriction instanceof Approval<?> approval && applies(approval, payload)) {
+                var decision = Do.user.decide(showing(approval.question(), payload));
+                rejection = decision.approved() ? null : rejected(decision);
+                // The rows that the tests have read may have changed during the wait.
+                stopped = rejection == null ? failedTest(payload) : rejection;
+            }
+        }
+        return stopped;
+    }
+
+    private @Nullable Stopped failedTest(Object payload) {
+        for (var restriction : restrictions) {
+            if (restriction instanceof Guard<?> guard && !allows(guard, payload)) {
                 return new Stopped(Code.AGENT_CALL_FORBIDDEN, guard.otherwise());
             }
         }
-        for (var restriction : restrictions) {
-            if (rejection == null && restriction instanceof Approval<?> approval && applies(approval, payload)) {
-                var decision = Do.user.decide(showing(approval.question(), payload));
-                rejection = decision.approved() ? null : rejected(decision);
-            }
-        }
-        return rejection;
+        return null;
     }
 
     private static <P> boolean allows(Guard<P> guard, Object payload) {

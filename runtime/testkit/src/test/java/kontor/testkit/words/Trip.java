@@ -26,9 +26,13 @@ public record Trip(String id, String guest, BigDecimal price) {
     @Verb(action = true)
     public record Cancel(@Subject String id) {}
 
+    /** Gives a guest a locker for a trip, with a badge that is theirs alone. */
+    @Verb(reply = Said.class)
+    public record Equip(@Subject String locker, String badge) {}
+
     /** A guest writes to the desk. */
     @Verb(
-            value = {"ask", "chat", "tinker"},
+            value = {"ask", "chat", "tinker", "errand"},
             reply = Said.class)
     public record Ask(@Subject String guest, String text) {}
 
