@@ -182,7 +182,7 @@ final class Ollama {
                 usage,
                 (int) thought,
                 true,
-                ToolCalls.ofOllama(answer.path("message")),
+                ToolCalls.ofCompletion(answer.path("message")),
                 Echoes.ofCompletion(answer.path("message")));
     }
 

@@ -74,7 +74,7 @@ record Reply(
         }
         var body = body(((OpenAiChatResponseMetadata) response.metadata()).rawHttpResponse());
         var reason = body.at("/choices/0/finish_reason").asText("");
-        var calls = ToolCalls.of(response.aiMessage());
+        var calls = ToolCalls.ofCompletion(body.at("/choices/0/message"));
         return new Reply(
                 text,
                 response.modelName(),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ToolCalls {
     private ToolCalls() {}
 
-    /** Reads them from OpenAI's APIs, where the arguments are a text. */
+    /** Reads them from OpenAI's Responses. */
     static ArrayNode of(AiMessage message) {
         var calls = Json.list();
         message.toolExecutionRequests().forEach(one -> calls.add(call(one.id(), one.name(), Json.of(one.arguments()))));
@@ -30,7 +30,8 @@ final class ToolCalls {
         return calls;
     }
 
-    static ArrayNode ofOllama(JsonNode message) {
+    /** Reads them from a chat completion's message, or Ollama's. The library drops calls without a {@code type}. */
+    static ArrayNode ofCompletion(JsonNode message) {
         var calls = Json.list();
         for (var one : message.path("tool_calls")) {
             calls.add(

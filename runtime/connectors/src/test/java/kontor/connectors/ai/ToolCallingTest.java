@@ -21,6 +21,8 @@ import kontor.sdk.KontorException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The turns of an agent in each provider's own form. See https://docs.ollama.com/capabilities/tool-calling and
@@ -126,6 +128,31 @@ class ToolCallingTest {
         assertThat(messages.at("/4/tool_calls/1/function/arguments").asText()).isEqualTo("{}");
         assertThat(messages.get(5)).isEqualTo(json("{'role':'tool','tool_call_id':'a','content':'1'}"));
         assertThat(messages.at("/6/content").asText()).isEqualTo("{\"error\":2}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'id':'a','function':{'name':'pay','arguments':'{\\'amount\\':1}'}}",
+                "{'type':'function','function':{'name':'pay','arguments':'{\\'amount\\':1}'}}"
+            })
+    void aCallMayLackItsTypeOrId(String call) throws Exception {
+        completes("{'role':'assistant','content':'','tool_calls':[" + call + "]}", "tool_calls");
+
+        var made = turn(connector(Kind.OPENAI)).at("/calls/0");
+
+        assertThat(made.get("id").asText()).isNotBlank();
+        assertThat(made.get("arguments")).isEqualTo(json("{'amount':1}"));
+    }
+
+    @Test
+    void anAgentWithoutToolsSendsNoEmptyListOfThem() throws Exception {
+        dialogue.putArray("tools");
+        completes("{'role':'assistant','content':'{}','tool_calls':[]}", "stop");
+
+        assertThat(turn(connector(Kind.OPENAI)).get("calls")).isEmpty();
+        assertThat(sent().has("tools")).isFalse();
+        assertThat(sent().has("response_format")).isTrue();
     }
 
     @Test
