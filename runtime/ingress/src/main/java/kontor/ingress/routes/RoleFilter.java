@@ -6,6 +6,7 @@ import static kontor.kernel.access.Permission.Operation.READ;
 import java.util.ArrayList;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.ingress.http.Call;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Requirements;
@@ -118,7 +119,13 @@ public final class RoleFilter {
 
     /** Like {@link #missing(RunRecord)} for a step, whose noun or verb the caller must be allowed to read too. */
     public @Nullable Permission missing(RunRecord run, StepRecord step) {
-        return readsRule(run.rule()) ? missing(requirements.toRead(step, run.rule())) : missing(run);
+        if (!readsRule(run.rule())) {
+            return missing(run);
+        }
+        return Stream.concat(Stream.of(requirements.toRead(step, run.rule())), requirements.toReadQuoted(step).stream())
+                .filter(needed -> !call.rights().has(needed))
+                .findFirst()
+                .orElse(null);
     }
 
     private @Nullable Permission missing(Permission needed) {

@@ -2,6 +2,8 @@ package kontor.kernel.access;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
+import java.util.List;
+import kontor.kernel.Names;
 import kontor.kernel.access.Permission.Operation;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -56,10 +58,25 @@ public final class Requirements {
     public Permission toRead(StepRecord step, String rule) {
         return switch (StepKind.of(step).shown()) {
             case AS_RULE -> onRule(READ, rule);
-            case AS_TARGET -> {
-                var noun = model.noun(step.target().split("/", 2)[0]);
-                yield noun == null ? toRead(step.target()) : Permission.noun(READ, noun.name());
-            }
+            case AS_TARGET -> toReadTarget(step.target());
         };
+    }
+
+    /** Returns the further permissions that a step needs: a turn of an agent quotes the rows and answers of its tools. */
+    public List<Permission> toReadQuoted(StepRecord step) {
+        if (!StepKind.CALL.is(step) || !step.target().equals(Names.AGENT_TURN)) {
+            return List.of();
+        }
+        var sources = step.request().path(Names.SOURCES);
+        return sources.isArray()
+                ? sources.valueStream()
+                        .map(source -> toReadTarget(source.asText()))
+                        .toList()
+                : List.of(READ_ALL);
+    }
+
+    private Permission toReadTarget(String target) {
+        var noun = model.noun(target.split("/", 2)[0]);
+        return noun == null ? toRead(target) : Permission.noun(READ, noun.name());
     }
 }

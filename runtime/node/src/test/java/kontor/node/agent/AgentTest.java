@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import kontor.node.Businesses;
+import kontor.node.access.Caller;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
@@ -116,6 +117,30 @@ class AgentTest {
                 .map(run -> desk.get("/runs/" + run.get("id").asText()))
                 .toList()
                 .toString();
+    }
+
+    @Test
+    void turnsAreShownOnlyToThoseWhoMayReadAllThatTheModelMay() throws Exception {
+        var sources = Yard.SOURCES
+                .type("yard.Tariff", "@Noun public record Tariff(String id) {}")
+                .edit(".budget(", ".reading($.Tariff).budget(");
+        try (var yard = new Yard();
+                var stage = new Stage(folder, sources, yard.settings())) {
+            var run = "/runs/" + Yard.ask(stage.operator(), "ada", "A digger, please");
+            var nobody = new Caller(stage.node().url(), "");
+            var admin = nobody.with(key(nobody, "all", "'admin'"));
+            var narrow = admin.with(key(admin, "narrow", "'read:business:Yard'"));
+            var wider = admin.with(key(admin, "wider", "'read:business:Yard','read:Tariff'"));
+
+            assertThat(narrow.get(run).text()).contains("read:Tariff").doesNotContain("I will book it");
+            assertThat(wider.get(run).text()).contains("I will book it");
+        }
+    }
+
+    private static String key(Caller admin, String name, String roles) {
+        var made = admin.post("/keys", "{'name':'%s','roles':[%s]}".formatted(name, roles));
+        assertThat(made.status()).as(made.text()).isEqualTo(201);
+        return made.at("/key");
     }
 
     @Test
