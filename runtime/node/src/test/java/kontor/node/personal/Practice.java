@@ -182,7 +182,9 @@ public final class Practice {
 
     private static String content(Path file) throws IOException {
         try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            var content = Files.readString(file, StandardCharsets.ISO_8859_1);
+            var isStore = content.startsWith("SQLite format 3") && content.contains("CREATE TABLE k_run");
+            return isStore ? content + Unpacked.of(file) : content;
         } catch (NoSuchFileException gone) {
             return "";
         }

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
-import kontor.kernel.rows.RowChanges;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.schema.NounCatalog;
@@ -30,8 +29,7 @@ record EmbeddedWrites(LogWriter writer, NounCatalog nouns) implements ShardWrite
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
         return writer.submit(
-                List.of(tables -> RowChanges.apply(write, new SqliteRowAccess(tables, nouns, shard))),
-                WriteSizes.of(write));
+                List.of(tables -> SqliteRowAccess.apply(write, tables, nouns, shard)), WriteSizes.of(write));
     }
 
     @Override

@@ -110,6 +110,7 @@ final class ContinuousBackupTest {
                 "DROP INDEX k_wait_address",
                 "ALTER TABLE k_wait DROP COLUMN digest",
                 "ALTER TABLE k_schedule DROP COLUMN skipped",
+                "ALTER TABLE k_run DROP COLUMN steps",
                 "UPDATE k_meta SET value = '6' WHERE name = 'format'");
         // As if an earlier release had written the store and its backup.
         try (var store = site.open(data)) {
@@ -124,7 +125,7 @@ final class ContinuousBackupTest {
         site.open(data).close();
 
         assertThat(site.items(".base")).hasSize(1);
-        assertThat(dump(site.restore(null))).isEqualTo(dump(data)).contains("k_meta|format|7");
+        assertThat(dump(site.restore(null))).isEqualTo(dump(data)).contains("k_meta|format|8");
     }
 
     @Test

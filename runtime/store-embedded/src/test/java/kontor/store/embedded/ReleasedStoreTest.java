@@ -2,6 +2,9 @@ package kontor.store.embedded;
 
 import static kontor.testkit.contract.StoreFixtures.SHARDS;
 import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.at;
+import static kontor.testkit.contract.StoreFixtures.openStep;
+import static kontor.testkit.contract.StoreFixtures.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,6 +18,8 @@ import java.util.zip.ZipInputStream;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +57,28 @@ final class ReleasedStoreTest {
         }
     }
 
+    /** Its run has three steps, the last of them in the log alone. */
+    @Test
+    void aRunOfFormat7IsRetriedAndEndsWithItsEarlierSteps() throws IOException {
+        unpack(7);
+        try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard())) {
+            var run = got(store.runs(null, null, 1, null)).items().getFirst();
+            long sequence = got(store.shard(run.shard(), Instant.EPOCH)).sequence();
+            assertThat(got(store.run(run.id())).orElseThrow().steps())
+                    .containsExactly(step(0, 1), step(1, 2), openStep(2, 3));
+
+            var retry = List.<ShardEvent>of(
+                    new ShardEvent.Stepped(run.id(), List.of(step(2, 4))),
+                    new ShardEvent.Moved(run.with(RunState.COMPLETED, at(5), null, null, null)));
+            got(store.write(new ShardRecord(run.shard(), sequence + 1, 1, retry)));
+
+            assertThat(got(store.run(run.id())).orElseThrow().steps())
+                    .containsExactly(step(0, 1), step(1, 2), step(2, 4));
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5, 6})
+    @ValueSource(ints = {2, 3, 4, 5, 6, 7})
     void itOpensRepeatedlyWithAllItsData(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {

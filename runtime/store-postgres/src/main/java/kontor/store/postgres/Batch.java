@@ -26,13 +26,14 @@ final class Batch {
     private final Epochs epochs;
     private final int shards;
     private final boolean trusting;
-    private final Changes changes = new Changes();
+    private final Changes changes;
     private final Map<WriteQueue.Waiting, KontorException> refused = new HashMap<>();
     private final Map<Integer, RowAccess.Head> heads = new HashMap<>();
     private Epochs.@Nullable Fence sent;
 
     /** Prepares an attempt that either {@linkplain Known trusts} the writes, or first reads all that they depend on. */
-    Batch(List<WriteQueue.Waiting> writes, Epochs epochs, int shards, boolean trusting) {
+    Batch(List<WriteQueue.Waiting> writes, Epochs epochs, int shards, PackedBodies bodies, boolean trusting) {
+        this.changes = new Changes(bodies);
         this.writes = writes;
         this.epochs = epochs;
         this.shards = shards;

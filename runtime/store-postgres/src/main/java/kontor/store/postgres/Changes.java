@@ -10,12 +10,16 @@ import kontor.store.sql.Sql;
  * change. A statement fails the transaction if the store is not as the batch has assumed.
  */
 final class Changes {
-    final LogChanges log = new LogChanges();
+    final LogChanges log;
     final EntityChanges entities = new EntityChanges();
     final SlotChanges slots = new SlotChanges();
 
     private final List<Sql> statements = new ArrayList<>();
     private long rows;
+
+    Changes(PackedBodies bodies) {
+        log = new LogChanges(bodies);
+    }
 
     /** Returns a statement that fails with a serialization failure unless a change affects so many rows. */
     static Sql exactly(int rows, Sql change) {

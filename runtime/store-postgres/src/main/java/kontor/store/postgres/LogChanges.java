@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import kontor.kernel.backend.Recovery;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.store.postgres.MessageReads.Identity;
@@ -17,13 +17,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Changes} of messages, runs and steps. */
 final class LogChanges {
-    private static final String RUN = "id text, state text, due numeric, body text, result text";
+    private static final String RUN = "id text, state text, due numeric, packed bytea";
+    /** A run with more steps has a row for each, so that reading its first steps does not take them all. */
+    private static final int MAX_STEPS_IN_A_RUN = 64;
 
+    private final PackedBodies bodies;
     private final Map<Identity, Appended> appended = new LinkedHashMap<>();
     private final Map<Identity, List<String>> dispatched = new LinkedHashMap<>();
     private final Map<String, Identity> started = new HashMap<>();
     private final Map<String, RunRecord> runs = new LinkedHashMap<>();
-    private final Map<RunReads.Step, StepRecord> steps = new LinkedHashMap<>();
+    private final Map<String, Map<Integer, StepRecord>> steps = new LinkedHashMap<>();
+
+    LogChanges(PackedBodies bodies) {
+        this.bodies = bodies;
+    }
 
     /** A new message. It has a position already only if it comes from another store. */
     private record Appended(@Nullable Long position, Message message, boolean pending, int shard) {}
@@ -45,7 +52,7 @@ final class LogChanges {
     }
 
     void put(RunReads.Step key, StepRecord step) {
-        steps.put(key, step);
+        steps.computeIfAbsent(key.run(), _ -> new TreeMap<>()).put(key.index(), step);
     }
 
     void addTo(Changes changes, Set<String> assumedRuns) {
@@ -67,7 +74,7 @@ final class LogChanges {
 
     private void addMessages(Changes changes) {
         var rows = new Unnest("position bigint, accepted numeric, shard int, pending boolean, id text, source text,"
-                + " type text, runs text, body text");
+                + " type text, runs text, packed bytea");
         long highest = 0;
         for (var one : appended.values()) {
             var message = one.message();
@@ -81,7 +88,7 @@ final class LogChanges {
                     message.source(),
                     message.type(),
                     list(its),
-                    Bodies.of(message));
+                    bodies.of(message));
             highest = Math.max(highest, Objects.requireNonNullElse(one.position(), 0L));
         }
         if (highest > 0) {
@@ -93,8 +100,9 @@ final class LogChanges {
                             ")) FROM {schema}.message_position"));
         }
         changes.add(
-                "INSERT INTO {schema}.message SELECT coalesce(u.position, nextval('{schema}.message_position')),"
-                        + " shard, pending, accepted, id, source, type, runs, body FROM ",
+                "INSERT INTO {schema}.message(position, shard, pending, accepted, id, source, type, runs, packed)"
+                        + " SELECT coalesce(u.position, nextval('{schema}.message_position')),"
+                        + " shard, pending, accepted, id, source, type, runs, packed FROM ",
                 rows,
                 "");
     }
@@ -114,36 +122,48 @@ final class LogChanges {
     }
 
     private void addRuns(Changes changes) {
-        var added = new Unnest(RUN + ", shard int, is_row boolean, rule text, source text, message text");
+        var added = new Unnest(RUN + ", shard int, is_row boolean, rule text, source text, message text, steps bytea");
         var moved = new Unnest(RUN);
         for (var run : runs.values()) {
             var message = started.get(run.id());
-            var result = run.result() == null ? null : Json.text(run.result());
             if (message == null) {
-                moved.add(run.id(), run.state(), due(run), Bodies.ofRun(run), result);
+                moved.add(run.id(), run.state(), due(run), bodies.of(run));
             } else {
                 added.add(
                         run.id(),
                         run.state(),
                         due(run),
-                        Bodies.ofRun(run),
-                        result,
+                        bodies.of(run),
                         run.shard(),
                         run.row() != null,
                         run.rule(),
                         message.source(),
-                        message.id());
+                        message.id(),
+                        takeSteps(run));
             }
         }
         changes.add(
-                "INSERT INTO {schema}.run(id, state, due, body, result, shard, is_row, rule, source, message)"
+                "INSERT INTO {schema}.run(id, state, due, packed, shard, is_row, rule, source, message, steps)"
                         + " SELECT * FROM ",
                 added,
                 "");
         changes.addExactly(
-                "UPDATE {schema}.run r SET state = u.state, due = u.due, body = u.body, result = u.result FROM ",
+                "UPDATE {schema}.run r SET state = u.state, due = u.due, packed = u.packed, body = NULL, result = NULL FROM ",
                 moved,
                 " WHERE r.id = u.id");
+    }
+
+    /** Returns the steps of a new run for its own row, if the run and all of them have ended. */
+    private byte @Nullable [] takeSteps(RunRecord run) {
+        var its = steps.get(run.id());
+        if (its == null
+                || !run.state().ended()
+                || its.size() > MAX_STEPS_IN_A_RUN
+                || its.values().stream().anyMatch(step -> step.outcome() == null)) {
+            return null;
+        }
+        steps.remove(run.id());
+        return bodies.of(its.values());
     }
 
     // When a recovery needs the run: always, from the time of its timer, or never. NULL once it has ended.
@@ -156,12 +176,12 @@ final class LogChanges {
     }
 
     private void addSteps(Changes changes) {
-        var added = new Unnest("run text, step int, body text");
-        var put = new Unnest("run text, step int, body text");
-        steps.forEach((key, step) ->
-                (started.containsKey(key.run()) ? added : put).add(key.run(), key.index(), Bodies.of(step)));
-        var insert = "INSERT INTO {schema}.step SELECT * FROM ";
+        var added = new Unnest("run text, step int, packed bytea");
+        var put = new Unnest("run text, step int, packed bytea");
+        steps.forEach((run, its) -> its.forEach(
+                (index, step) -> (started.containsKey(run) ? added : put).add(run, index, bodies.of(List.of(step)))));
+        var insert = "INSERT INTO {schema}.step(run, step, packed) SELECT * FROM ";
         changes.add(insert, added, "");
-        changes.add(insert, put, " ON CONFLICT (run, step) DO UPDATE SET body = excluded.body");
+        changes.add(insert, put, " ON CONFLICT (run, step) DO UPDATE SET packed = excluded.packed, body = NULL");
     }
 }

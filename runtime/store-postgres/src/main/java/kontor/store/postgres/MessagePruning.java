@@ -74,10 +74,10 @@ final class MessagePruning implements OldMessages<Long> {
                 row -> Map.entry(row.getLong(1), MessageReads.runIds(row, 2)));
         var ends = session.byKey(
                 Sql.of(
-                        "SELECT id, body, NULL FROM {schema}.run WHERE due IS NULL AND id",
+                        "SELECT id, " + PackedBodies.EITHER + ", NULL FROM {schema}.run WHERE due IS NULL AND id",
                         Session.anyOf(runsOf(messages)),
                         " FOR UPDATE SKIP LOCKED"),
-                row -> Map.entry(Session.text(row, 1), new Pruning.RunEnd(Bodies.run(row, 2))));
+                row -> Map.entry(Session.text(row, 1), new Pruning.RunEnd(PackedBodies.run(row, 2))));
         messages.values()
                 .removeIf(runs -> !ends.keySet().containsAll(runs)
                         || !Pruning.allows(false, runs.stream().map(ends::get).toList(), before));

@@ -18,7 +18,7 @@ import kontor.store.sql.Sql;
 
 /** Reads the message log. */
 final class MessageReads {
-    private static final String SELECT = "SELECT m.position, m.body, m.runs FROM ";
+    private static final String SELECT = "SELECT m.position, " + PackedBodies.EITHER + ", m.runs FROM ";
     private static final String BY_IDENTITY =
             ", LATERAL (SELECT * FROM {schema}.message WHERE id = u.id AND source = u.source LIMIT 1) m";
     /** Jumps from each type to the next in an index, where DISTINCT would read all messages. */
@@ -41,7 +41,7 @@ final class MessageReads {
     private MessageReads() {}
 
     private static Found found(ResultSet row) throws SQLException {
-        return new Found(row.getLong(1), Bodies.read(row, 2, Message.class), runIds(row, 3));
+        return new Found(row.getLong(1), PackedBodies.message(row, 2), runIds(row, 3));
     }
 
     static List<String> runIds(ResultSet row, int column) throws SQLException {
@@ -106,10 +106,10 @@ final class MessageReads {
     static List<Message> pendingOf(Session session, int shard) throws SQLException {
         return session.indexed(
                 Sql.of(
-                        "SELECT body FROM {schema}.message WHERE pending AND shard = ",
+                        "SELECT " + PackedBodies.EITHER + " FROM {schema}.message WHERE pending AND shard = ",
                         Sql.value(shard),
                         " ORDER BY position + 0"),
-                row -> Bodies.read(row, 1, Message.class));
+                row -> PackedBodies.message(row, 1));
     }
 
     /** Passes on the messages of a scan that are below a position. */

@@ -2,14 +2,14 @@ package kontor.store.postgres;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Sink;
 import kontor.kernel.run.RunRecord;
@@ -22,26 +22,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads runs and their steps. */
 final class RunReads {
+    private static final String RUN = PackedBodies.EITHER + ", result";
     /** The columns of {@link #linked}. */
-    static final String LINKED = "SELECT body, result, source, message FROM {schema}.run WHERE ";
+    static final String LINKED = "SELECT " + RUN + ", source, message, steps FROM {schema}.run WHERE ";
 
     record Step(String run, int index) {}
 
-    /** A run with the identity of the message that it was started for. */
-    record Linked(RunRecord run, Identity message) {}
+    /** A run with the identity of the message that it was started for, and the steps in its own row. */
+    record Linked(RunRecord run, Identity message, List<StepRecord> steps) {}
 
     private RunReads() {}
 
     static Linked linked(ResultSet row) throws SQLException {
-        return new Linked(Bodies.run(row, 1), new Identity(Session.text(row, 3), Session.text(row, 4)));
+        return new Linked(
+                PackedBodies.run(row, 1),
+                new Identity(Session.text(row, 3), Session.text(row, 4)),
+                PackedBodies.steps(row, 5));
     }
 
     static Map<String, RunRecord> byId(Session session, Collection<String> ids) throws SQLException {
         return ids.isEmpty()
                 ? Map.of()
                 : session.byKey(
-                        Sql.of("SELECT id, body, result FROM {schema}.run WHERE id", Session.anyOf(ids)),
-                        row -> Map.entry(Session.text(row, 1), Bodies.run(row, 2)));
+                        Sql.of("SELECT id, " + RUN + " FROM {schema}.run WHERE id", Session.anyOf(ids)),
+                        row -> Map.entry(Session.text(row, 1), PackedBodies.run(row, 2)));
     }
 
     static Map<String, Boolean> existing(Session session, Set<String> ids) throws SQLException {
@@ -61,10 +65,12 @@ final class RunReads {
         steps.forEach(step -> keys.add(step.run(), step.index()));
         return session.byKey(
                 Sql.of(
-                        "SELECT u.run, u.step, body FROM ",
+                        "SELECT u.run, u.step, " + PackedBodies.EITHER + " FROM ",
                         keys.sql(),
-                        ", LATERAL (SELECT body FROM {schema}.step WHERE run = u.run AND step = u.step LIMIT 1) s"),
-                row -> Map.entry(new Step(Session.text(row, 1), row.getInt(2)), Bodies.read(row, 3, StepRecord.class)));
+                        ", LATERAL (SELECT packed, body FROM {schema}.step WHERE run = u.run AND step = u.step LIMIT 1) s"),
+                row -> Map.entry(
+                        new Step(Session.text(row, 1), row.getInt(2)),
+                        PackedBodies.steps(row, 3).getFirst()));
     }
 
     /** Adds their messages to runs, and their steps up to an index. It needs a snapshot. */
@@ -74,22 +80,30 @@ final class RunReads {
         }
         var messages = MessageReads.byIdentity(
                 session, runs.stream().map(Linked::message).collect(Collectors.toSet()));
-        var steps = new HashMap<String, List<StepRecord>>();
-        session.indexed(
+        var rows = session.indexed(
                 Sql.of(
-                        "SELECT run, body FROM {schema}.step WHERE step <= ",
+                        "SELECT run, " + PackedBodies.EITHER + " FROM {schema}.step WHERE step <= ",
                         Sql.value(lastStep),
                         " AND run",
-                        Session.anyOf(runs.stream().map(one -> one.run().id()).toList()),
-                        " ORDER BY run, step"),
-                row -> steps.computeIfAbsent(Session.text(row, 1), _ -> new ArrayList<>())
-                        .add(Bodies.read(row, 2, StepRecord.class)));
+                        Session.anyOf(runs.stream().map(one -> one.run().id()).toList())),
+                row -> Map.entry(
+                        Session.text(row, 1), PackedBodies.steps(row, 2).getFirst()));
+        var later = rows.stream()
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         return runs.stream()
                 .map(one -> new ActiveRun(
                         one.run(),
                         Objects.requireNonNull(messages.get(one.message())).message(),
-                        steps.getOrDefault(one.run().id(), List.of())))
+                        merged(one.steps(), later.getOrDefault(one.run().id(), List.of()), lastStep)))
                 .toList();
+    }
+
+    // A retry writes rows, which replace the steps in the run's own row.
+    private static List<StepRecord> merged(List<StepRecord> own, List<StepRecord> rows, int lastStep) {
+        var steps = new TreeMap<Integer, StepRecord>();
+        Stream.concat(own.stream(), rows.stream()).forEach(step -> steps.put(step.index(), step));
+        return List.copyOf(steps.headMap(lastStep, true).values());
     }
 
     // The state is a literal, so that the partial index is known to apply.
@@ -106,13 +120,13 @@ final class RunReads {
             int limit = Math.min(left, sink.room());
             var found = session.query(
                     Sql.of(
-                            "SELECT position, body, result",
+                            "SELECT position, " + RUN,
                             matching,
                             " AND position < ",
                             Sql.value(position),
                             " ORDER BY position DESC LIMIT ",
                             Sql.value(limit)),
-                    row -> Map.entry(new ListRows.Mark(row.getLong(1), 0), Bodies.run(row, 2)));
+                    row -> Map.entry(new ListRows.Mark(row.getLong(1), 0), PackedBodies.run(row, 2)));
             if (!found.stream().allMatch(one -> sink.add(one.getKey(), one.getValue())) || found.size() < limit) {
                 return;
             }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /** The tables of a store, but those of nouns. Text that is compared or sorted has the collation "C". */
 final class Tables {
     /** The version of the tables' layout and of what they hold. */
-    static final int FORMAT = 1;
+    static final int FORMAT = 2;
 
     // For a small table whose rows come and go or change all the time. Truncating it would stop the writers for a
     // moment.
@@ -81,8 +81,14 @@ final class Tables {
               payload bytea NOT NULL, meta_serializer int, meta_type text, meta bytea, PRIMARY KEY (snapshot, name, sequence));
             CREATE TABLE {schema}.document_name(name text COLLATE "C" PRIMARY KEY, highest bigint NOT NULL)""";
 
+    /** Format 2 adds {@link PackedBodies}. No row is rewritten. */
+    private static final String SINCE_2 = """
+            ALTER TABLE {schema}.message ADD packed bytea, ALTER body DROP NOT NULL;
+            ALTER TABLE {schema}.run ADD packed bytea, ADD steps bytea, ALTER body DROP NOT NULL;
+            ALTER TABLE {schema}.step ADD packed bytea, ALTER body DROP NOT NULL""";
+
     /** The statements that make an empty store. */
-    static final List<String> ALL = List.of(SHARDS, MESSAGES, ENTITIES, DOCUMENTS, PostgresRoster.TABLE);
+    static final List<String> ALL = List.of(SHARDS, MESSAGES, ENTITIES, DOCUMENTS, PostgresRoster.TABLE, SINCE_2);
 
     /** The row of the table {@code store}. */
     record Marker(int format, int shards, String id) {
@@ -98,7 +104,7 @@ final class Tables {
 
     private Tables() {}
 
-    /** Creates the schema and its tables, unless they exist. Several nodes may do so at once. */
+    /** Creates the schema and its tables, or migrates them. Several nodes may do so at once. */
     static Marker create(Database database, int shards) {
         return database.transaction(session -> {
             var checks = new ServerChecks(session, database.settings());
@@ -112,6 +118,9 @@ final class Tables {
             }
             var marker = fitting(session, database.settings(), shards);
             checks.refuseMissingRights();
+            if (marker.format() < FORMAT) {
+                marker = migrate(session);
+            }
             checks.undurable().ifPresent(LoggerFactory.getLogger(Tables.class)::warn);
             return marker;
         });
@@ -132,6 +141,15 @@ final class Tables {
         session.update("INSERT INTO {schema}.shard SELECT generate_series(0, ? - 1), 0, 0, 0, 0", shards);
     }
 
+    private static Marker migrate(Session session) throws SQLException {
+        lock(session);
+        if (read(session).format() < FORMAT) {
+            session.update(SINCE_2);
+            session.update("UPDATE {schema}.store SET format = ?", FORMAT);
+        }
+        return read(session);
+    }
+
     /** Returns the marker of a store that must exist. */
     static Marker require(Database database, int shards) {
         var settings = database.settings();
@@ -143,7 +161,14 @@ final class Tables {
                         "there is no store in " + settings.place()
                                 + "; a node's first start or ./kontor schema makes it");
             }
-            return fitting(session, settings, shards);
+            var marker = fitting(session, settings, shards);
+            if (marker.format() < FORMAT) {
+                throw new KontorException(
+                        Code.SCHEMA_OUTDATED,
+                        settings.place() + " is in format " + marker.format() + ", and this version needs " + FORMAT
+                                + "; stop all nodes, then run ./kontor schema");
+            }
+            return marker;
         });
     }
 

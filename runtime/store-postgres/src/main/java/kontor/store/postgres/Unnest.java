@@ -36,9 +36,13 @@ final class Unnest {
             int space = column.indexOf(' ');
             names.add(column.substring(0, space));
             arrays.add("?::" + column.substring(space + 1) + "[]");
-            values.add(texts(values.size()));
+            values.add(column.endsWith(" bytea") ? bytes(values.size()) : texts(values.size()));
         }
         return new Sql(arrays.toString() + names, values);
+    }
+
+    private byte[][] bytes(int column) {
+        return rows.stream().map(row -> (byte[]) row[column]).toArray(byte[][]::new);
     }
 
     private @Nullable String[] texts(int column) {

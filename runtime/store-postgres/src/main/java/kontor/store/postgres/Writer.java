@@ -33,6 +33,7 @@ final class Writer implements ShardWrites, AutoCloseable {
     private final Figures figures;
     private final WriteQueue queue;
     private final Epochs epochs = new Epochs();
+    private final PackedBodies bodies = new PackedBodies();
     private final Thread thread =
             Thread.ofPlatform().daemon().name("kontor-postgres-writer").unstarted(this::run);
     private long planned = System.nanoTime();
@@ -156,7 +157,7 @@ final class Writer implements ShardWrites, AutoCloseable {
         long start = System.nanoTime();
         int races = 0;
         for (boolean trusting = true; ; trusting = false) {
-            var batch = new Batch(writes, epochs, store.shards(), trusting);
+            var batch = new Batch(writes, epochs, store.shards(), bodies, trusting);
             try {
                 if (commit(batch, trusting)) {
                     batch.answer(figures, System.nanoTime() - start);

@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filters;
@@ -54,10 +57,24 @@ final class ReleasedFormatTest {
                             new ShardEvent.EntityWritten(updated(
                                     "t1", await(store.entity("Thing", "t1")).orElseThrow(), "{'views':2}", 9))))));
 
+            var run = await(store.run("r1")).orElseThrow().run().with(RunState.COMPLETED, at(10), null, null, null);
+            var end = List.<ShardEvent>of(
+                    new ShardEvent.Stepped("r1", List.of(StoreFixtures.step(1, 9))), new ShardEvent.Moved(run));
+            await(store.write(new ShardRecord(1, 3, epoch, end)));
+
+            var ended = await(store.run("r1")).orElseThrow();
+            assertThat(ended.run()).isEqualTo(run);
+            assertThat(ended.steps()).containsExactly(StoreFixtures.step(0, 2), StoreFixtures.step(1, 9));
             assertThat(await(store.messagesAfter(0, 9)))
                     .extracting(one -> one.message().id())
                     .containsExactly("m1", "m3");
             assertThat(await(store.verify(_ -> {}))).isEmpty();
         }
+    }
+
+    @Test
+    void aNewComponentOfAPackedRecordNeedsANewFormat() {
+        assertThat(Message.class.getRecordComponents()).hasSize(11);
+        assertThat(RunRecord.class.getRecordComponents()).hasSize(18);
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
  * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract}, {@link FoldingContract},
- * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}, {@link WaitContract}.
+ * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}, {@link WaitContract}, {@link EndedRunContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -25,6 +25,7 @@ public abstract class StoreContract
                 MeaningContract,
                 ShardContract,
                 FoldingContract,
+                EndedRunContract,
                 FlowContract,
                 WaitContract,
                 OperationContract,

@@ -43,6 +43,10 @@ public final class EntityQueries {
                 : db.first(EVENT, row -> new Link(RowMappers.event(row), row.getLong(10)), event);
     }
 
+    static Optional<EntityEvent> event(SqlConnection db, long number) throws SQLException {
+        return link(db, number).map(Link::event);
+    }
+
     /** Follows the links back from an entity's last event, until one passes the test or is missing. */
     public static Optional<EntityEvent> lastEvent(
             SqlConnection db, SqliteNounTable table, String id, Predicate<EntityEvent> test) throws SQLException {

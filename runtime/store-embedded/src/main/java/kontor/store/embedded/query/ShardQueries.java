@@ -13,7 +13,6 @@ import kontor.kernel.backend.Slot;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunState;
-import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
@@ -26,6 +25,8 @@ import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.FlowTable;
+import kontor.store.embedded.table.RunSteps;
+import kontor.store.packed.StepText;
 
 /** Reads the rows of shards. */
 public final class ShardQueries {
@@ -38,7 +39,7 @@ public final class ShardQueries {
     private static final String ONLY_SLEEPING = "(state = 'sleeping' AND operations IS NULL)";
 
     private static final int RUN_AT = 2;
-    private static final int MESSAGE_AT = RUN_AT + 19;
+    private static final int MESSAGE_AT = RUN_AT + RowMappers.RUN_COLUMNS;
 
     private ShardQueries() {}
 
@@ -121,16 +122,11 @@ public final class ShardQueries {
     }
 
     private static ActiveRun active(SqlConnection db, ResultSet row, int lastStep) throws SQLException {
+        var steps = RunSteps.read(db, row.getLong(1), lastStep);
         return new ActiveRun(
-                RowMappers.run(row, RUN_AT), RowMappers.message(row, MESSAGE_AT), steps(db, row.getLong(1), lastStep));
-    }
-
-    static List<StepRecord> steps(SqlConnection db, long run, int last) throws SQLException {
-        return db.list(
-                "SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ? AND step <= ? ORDER BY step",
-                RowMappers::step,
-                run,
-                last);
+                RowMappers.run(row, RUN_AT),
+                RowMappers.message(row, MESSAGE_AT),
+                steps.stream().map(StepText::parsed).toList());
     }
 
     // PageCounts as an aggregate, for the open pages alone. A page's runs belong to one message, so they are counted

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Sink;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -26,9 +27,12 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder.Place;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
@@ -42,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** Scans messages, runs and rows in SQLite. A run's position is its row number. */
 public final class SqliteLists implements ListRows {
     private static final String MESSAGES =
-            "SELECT " + RowMappers.MESSAGE + ", m.position, m.first_run, m.runs FROM k_message m WHERE ";
+            "SELECT " + RowMappers.MESSAGE + ", m.position, m.first_run, m.runs, m.event FROM k_message m WHERE ";
     /** A long scan is several statements, because each keeps the write-ahead log from being restarted. */
     private static final int PER_STATEMENT = 500;
 
@@ -84,16 +88,32 @@ public final class SqliteLists implements ListRows {
         var runs = count == 0
                 ? List.<RunBrief>of()
                 : db.list(
-                        "SELECT id, rule, state, result, error FROM k_run WHERE run BETWEEN ? AND ? ORDER BY run",
+                        "SELECT r.id, r.rule, r.state, r.error, " + RowMappers.RESULT
+                                + " FROM k_run r JOIN k_message m ON m.position = r.message"
+                                + " WHERE r.run BETWEEN ? AND ? ORDER BY r.run",
                         row -> new RunBrief(
                                 row.getString(1),
                                 row.getString(2),
                                 RowMappers.state(row.getString(3)),
-                                JsonColumns.node(row.getString(4)),
-                                JsonColumns.refused(row.getString(5))),
+                                PackedColumns.result(row, 5),
+                                JsonColumns.refused(row.getString(4))),
                         first,
                         first + count - 1);
-        return new LoggedMessage(message.getLong(12), RowMappers.message(message, 1), runs);
+        return new LoggedMessage(message.getLong(12), message(db, message), runs);
+    }
+
+    private static Message message(SqlConnection db, ResultSet row) throws SQLException {
+        long number = row.getLong(15);
+        if (number == 0) {
+            return RowMappers.message(row, 1);
+        }
+        var id = row.getString(1);
+        var event = EntityQueries.event(db, number)
+                .orElseThrow(() -> new KontorException(
+                        Code.STORE_DAMAGED,
+                        "the event that holds the data of the message " + id
+                                + " is missing. Run ./kontor verify, and restore a backup"));
+        return RowMappers.message(row, 1, event);
     }
 
     @Override
@@ -157,7 +177,10 @@ public final class SqliteLists implements ListRows {
                 " ORDER BY r.run DESC LIMIT ",
                 Sql.value(sink.most()));
         return listReaders.scan(
-                false, db -> db.readWhile(sql, row -> sink.add(new Mark(row.getLong(20), 0), RowMappers.run(row, 1))));
+                false,
+                db -> db.readWhile(
+                        sql,
+                        row -> sink.add(new Mark(row.getLong(RowMappers.RUN_COLUMNS + 1), 0), RowMappers.run(row, 1))));
     }
 
     // The index is named, because SQLite would rather scan all runs in order than sort a few.

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import kontor.kernel.message.Cause;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Message.ReplyTo;
@@ -30,20 +29,8 @@ public final class JsonColumns {
         return Wire.read(text.getBytes(StandardCharsets.UTF_8), type);
     }
 
-    public static @Nullable String text(@Nullable JsonNode node) {
-        return node == null ? null : Json.text(node);
-    }
-
-    public static @Nullable JsonNode node(@Nullable String text) {
+    static @Nullable JsonNode node(@Nullable String text) {
         return text == null ? null : Json.parseOwn(text);
-    }
-
-    public static @Nullable String cause(@Nullable Cause cause) {
-        return cause == null ? null : write(cause, Cause.class);
-    }
-
-    public static @Nullable Cause cause(@Nullable String text) {
-        return text == null ? null : read(text, Cause.class);
     }
 
     public static @Nullable String reply(@Nullable ReplyTo reply) {
@@ -62,20 +49,8 @@ public final class JsonColumns {
         return read(text, Message.class);
     }
 
-    public static @Nullable String outcome(@Nullable Outcome outcome) {
-        if (outcome instanceof Outcome.Done(var value)) {
-            // A fast path: nearly every step ends this way.
-            return "{\"kind\":\"done\",\"value\":" + Json.text(value) + "}";
-        }
-        return outcome == null ? null : write(outcome, Outcome.class);
-    }
-
-    static @Nullable Outcome outcome(@Nullable String text) {
-        return text == null ? null : read(text, Outcome.class);
-    }
-
     public static Outcome.@Nullable Refused refused(@Nullable String text) {
-        return outcome(text) instanceof Outcome.Refused refused ? refused : null;
+        return text != null && read(text, Outcome.class) instanceof Outcome.Refused refused ? refused : null;
     }
 
     public static @Nullable String operations(List<OperationRecord> operations) {

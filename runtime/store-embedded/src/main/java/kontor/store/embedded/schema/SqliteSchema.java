@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
     /** The version of the tables' format. A store in a newer format is not opened. */
-    static final int FORMAT = 7;
+    static final int FORMAT = 8;
     /** The entry of a copy that says when it was made. */
     public static final String COPIED = "copied";
     /** How many positions one row of {@code k_block} covers. */
@@ -128,6 +128,7 @@ public final class SqliteSchema {
             since5(db);
             since6(db);
             since7(db);
+            since8(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -158,6 +159,7 @@ public final class SqliteSchema {
             }
             since6(db);
             since7(db);
+            since8(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -199,6 +201,15 @@ public final class SqliteSchema {
         addColumn(db, "k_wait", "digest", "INTEGER");
         db.exec("DROP INDEX IF EXISTS k_wait_type");
         db.exec("CREATE INDEX IF NOT EXISTS k_wait_address ON k_wait(type, form, digest)");
+    }
+
+    /**
+     * Format 8 adds a run's packed steps, and the event that a message is derived from. Some text columns may hold {@linkplain PackedColumns blobs}.
+     * Older rows are read as they are, and statements in an older log still apply.
+     */
+    private static void since8(SqlConnection db) throws SQLException {
+        addColumn(db, "k_run", "steps", "BLOB");
+        addColumn(db, "k_message", "event", "INTEGER");
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.

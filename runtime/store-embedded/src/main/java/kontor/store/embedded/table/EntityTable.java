@@ -5,17 +5,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
-import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.packed.Deflation;
 import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
@@ -31,10 +34,12 @@ public final class EntityTable {
         }
     };
     private final Map<Integer, Long> lastRows = new HashMap<>();
+    private final Deflation deflation;
     private long last;
 
-    EntityTable(SqlConnection db) throws SQLException {
+    EntityTable(SqlConnection db, Deflation deflation) throws SQLException {
         this.db = db;
+        this.deflation = deflation;
         load();
     }
 
@@ -43,6 +48,22 @@ public final class EntityTable {
     /** An entity's row number, its version, and the number of its last event. */
     public record Head(long row, long version, long event) {
         static final Head NONE = new Head(0, 0, 0);
+    }
+
+    /** An event that was added, its number, and its change as text. */
+    record Appended(EntityEvent event, long number, String change) {
+        boolean isLong() {
+            return change.length() >= PackedColumns.LONG_BYTES;
+        }
+
+        /** Returns whether the message has this event's hash and cause, and its change as data. */
+        @SuppressWarnings("ReferenceEquality") // Equal trees may differ in the order of their members.
+        boolean holds(Message message) {
+            return message.hash().equals(event.hash())
+                    && Objects.equals(message.cause(), event.cause())
+                    && (message.data() == event.change()
+                            || Json.text(message.data()).equals(change));
+        }
     }
 
     void load() throws SQLException {
@@ -56,12 +77,13 @@ public final class EntityTable {
     }
 
     /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
-    void apply(SqliteNounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
+    Appended apply(SqliteNounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
         var key = new Key(table.number(), stored.id());
         var event = stored.event();
         var head = event.version() == 1 ? Head.NONE : head(table, key);
         long row = head.version() == 0 ? nextRow(table) : head.row();
-        long number = append(table.number(), row, head, event);
+        var change = Json.text(event.change());
+        long number = append(table.number(), row, head, event, change);
         if (!overwritten) {
             write(table, stored, row, number);
         }
@@ -69,6 +91,7 @@ public final class EntityTable {
         if (event.kind() == Kind.DELETED) {
             vectors.drop(table, row, event.version());
         }
+        return new Appended(event, number, change);
     }
 
     private Head head(SqliteNounTable table, Key key) throws SQLException {
@@ -90,7 +113,7 @@ public final class EntityTable {
         return next;
     }
 
-    private long append(int noun, long row, Head head, EntityEvent event) throws SQLException {
+    private long append(int noun, long row, Head head, EntityEvent event, String change) throws SQLException {
         long number = last + 1;
         db.update(
                 "INSERT INTO k_event(event, noun, entity, version, time, kind, change, cause, run, step, request, hash,"
@@ -101,12 +124,12 @@ public final class EntityTable {
                 event.version(),
                 TimeColumns.of(event.time()),
                 event.kind().word(),
-                Json.text(event.change()),
-                JsonColumns.cause(event.cause()),
+                PackedColumns.json(change, deflation),
+                PackedColumns.cause(event.cause(), event.key().run()),
                 event.key().run(),
                 event.key().step(),
-                event.key().hash(),
-                event.hash(),
+                PackedColumns.hash(event.key().hash()),
+                PackedColumns.hash(event.hash()),
                 head.version() == 0 ? null : head.event());
         if (event.version() % SqliteSchema.MARK_INTERVAL == 0) {
             db.update(

@@ -6,20 +6,27 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.packed.Deflation;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the message log. */
 final class MessageTable {
 
     private final SqlConnection db;
     private final int shards;
+    private final Deflation deflation;
 
     private long last;
     private long latest = Long.MIN_VALUE;
+    /** The data of the last message, if this process has written it. */
+    private @Nullable String lastData;
 
-    MessageTable(SqlConnection db, int shards) throws SQLException {
+    MessageTable(SqlConnection db, int shards, Deflation deflation) throws SQLException {
+        this.deflation = deflation;
         this.db = db;
         this.shards = shards;
         load();
@@ -27,7 +34,7 @@ final class MessageTable {
 
     /** Reads the end of the message log, at startup and after a rollback. */
     void load() throws SQLException {
-
+        lastData = null;
         last = db.number("SELECT coalesce(max(position), 0) FROM k_message");
         latest = db.first(
                         "SELECT max(accepted) FROM k_message WHERE position >= ? AND typeof(accepted) = 'integer'",
@@ -46,14 +53,33 @@ final class MessageTable {
         append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
+    /** Appends such a message that has no runs, and takes its data, hash and cause from the event with this number. */
+    void appendDerived(Message message, long event) throws SQLException {
+        long added = db.update(
+                "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, depth, reply,"
+                        + " event) VALUES(?, ?, ?, ?, ?, ?, ?, ?, '', '', ?, ?, ?) ON CONFLICT(id, source) DO NOTHING",
+                next(),
+                message.source(),
+                message.id(),
+                message.type(),
+                message.subject(),
+                Ids.shard(message.subject(), shards),
+                TimeColumns.of(message.time()),
+                TimeColumns.of(message.accepted()),
+                message.depth(),
+                JsonColumns.reply(message.replyTo()),
+                event);
+        appended(message, added, null);
+    }
+
     /** Appends a message, and returns its position. Refused with KON-3009 if its source and id are taken. */
     long append(Message message, int shard, boolean pending, long firstRun, int runs) throws SQLException {
-        long position = last + 1;
+        var data = Json.text(message.data());
         long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
                         + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT(id, source) DO NOTHING",
-                position,
+                next(),
                 message.source(),
                 message.id(),
                 message.type(),
@@ -61,20 +87,34 @@ final class MessageTable {
                 shard,
                 TimeColumns.of(message.time()),
                 TimeColumns.of(message.accepted()),
-                Json.text(message.data()),
-                message.hash(),
-                JsonColumns.cause(message.cause()),
+                PackedColumns.json(data, deflation),
+                PackedColumns.hash(message.hash()),
+                PackedColumns.cause(message.cause(), message.id()),
                 message.depth(),
                 JsonColumns.reply(message.replyTo()),
                 pending ? 1 : null,
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs);
+        return appended(message, added, data);
+    }
+
+    private long appended(Message message, long added, @Nullable String data) throws SQLException {
         if (added == 0) {
             throw WriteConflicts.identity(message.source(), message.id());
         }
-        last = position;
-        updateBlock(position, TimeColumns.clampedNanos(message.accepted()));
-        return position;
+        last++;
+        lastData = data;
+        updateBlock(last, TimeColumns.clampedNanos(message.accepted()));
+        return last;
+    }
+
+    /** Returns the data of a message with runs, in UTF-8. */
+    byte[] data(long position) throws SQLException {
+        Object stored = position == last && lastData != null
+                ? lastData
+                : db.first("SELECT data FROM k_message WHERE position = ?", row -> row.getObject(1), position)
+                        .orElseThrow();
+        return PackedColumns.utf8(stored, Deflation.NO_BASE);
     }
 
     private void updateBlock(long position, long accepted) throws SQLException {

@@ -1,34 +1,38 @@
 package kontor.store.embedded.table;
 
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.kernel.run.StepRecord;
 import kontor.store.embedded.schema.JsonColumns;
+import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.packed.StepText;
 import org.jspecify.annotations.Nullable;
 
-/** Writes runs and their steps. */
+/** Writes the rows of runs. */
 public final class RunTable {
     /** The runs of a second or two. More entries would only survive the young generation. */
     private static final int MAX_CACHED = 8_192;
 
+    private static final int MAX_LONG_EVENTS = 4;
+
     private final SqlConnection db;
-    private final Map<String, CachedRun> recent = new LinkedHashMap<>(1024, 0.75f, true) {
+    private final Map<String, Known> recent = new LinkedHashMap<>(1024, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, CachedRun> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Known> eldest) {
             if (size() > MAX_CACHED && eldest.getKey().compareTo(allKnownAfter) > 0) {
                 allKnownAfter = eldest.getKey();
             }
@@ -46,7 +50,17 @@ public final class RunTable {
         load();
     }
 
-    private record CachedRun(long row, String rule, RunState state) {}
+    /**
+     * A run's row.
+     *
+     * @param message the position of its message
+     * @param longEvents the numbers of the first long events that it has written, as far as they are known
+     */
+    record Known(long row, long message, String rule, RunState state, boolean hasPackedSteps, List<Long> longEvents) {
+        Known written(RunState next, boolean withSteps) {
+            return new Known(row, message, rule, next, hasPackedSteps || withSteps, longEvents);
+        }
+    }
 
     /** Returns the run's own source, message id, type and subject as JSON, or null if they equal those of its message. */
     private static @Nullable String origin(RunRecord run, @Nullable Message message) {
@@ -82,49 +96,69 @@ public final class RunTable {
         return last + 1;
     }
 
-    void insert(RunRecord run, long position, @Nullable Message message) throws SQLException {
-        long row = last + 1;
+    /** Gives a new run its row number. The same write must {@link #insert} it. */
+    void reserve(RunRecord run, long position) {
+        recent.put(run.id(), new Known(++last, position, run.rule(), run.state(), false, List.of()));
+    }
+
+    /** Notes that a run has written a long event, which its steps are likely to repeat. */
+    void hasWritten(String run, long event) {
+        var known = recent.get(run);
+        if (known != null && known.longEvents().size() < MAX_LONG_EVENTS) {
+            var events =
+                    Stream.concat(known.longEvents().stream(), Stream.of(event)).toList();
+            recent.put(
+                    run,
+                    new Known(
+                            known.row(), known.message(), known.rule(), known.state(), known.hasPackedSteps(), events));
+        }
+    }
+
+    void insert(Known known, RunRecord run, @Nullable Message message, @Nullable Object result, byte @Nullable [] steps)
+            throws SQLException {
         db.update(
                 "INSERT INTO k_run(run, id, shard, rule, message, origin, row, state, attempts, fingerprint, started, ended,"
-                        + " wake, error, result, operations, follows) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                row,
+                        + " wake, error, result, operations, follows, steps)"
+                        + " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                known.row(),
                 run.id(),
                 run.shard(),
                 run.rule(),
-                position,
+                known.message(),
                 origin(run, message),
                 run.row(),
                 run.state().word(),
                 run.attempts(),
-                run.fingerprint(),
+                PackedColumns.hash(run.fingerprint()),
                 TimeColumns.of(run.startedAt()),
                 TimeColumns.of(run.endedAt()),
                 TimeColumns.of(run.wakeAt()),
-                JsonColumns.outcome(run.error()),
-                JsonColumns.text(run.result()),
+                StepText.text(run.error()),
+                result,
                 JsonColumns.operations(run.operations()),
-                JsonColumns.release(run.release()));
-        last = row;
-        recent.put(run.id(), new CachedRun(row, run.rule(), run.state()));
+                JsonColumns.release(run.release()),
+                steps);
+        recent.put(run.id(), known.written(run.state(), steps != null));
         count(run.rule(), null, run.state());
     }
 
-    void update(RunRecord run) throws SQLException {
-        var cached = require(run.id());
+    /** Updates a run's row. Null keeps its packed steps. */
+    void update(Known cached, RunRecord run, @Nullable Object result, byte @Nullable [] steps) throws SQLException {
         db.update(
                 "UPDATE k_run SET state = ?, attempts = ?, fingerprint = ?, ended = ?, wake = ?, error = ?, result = ?,"
-                        + " operations = ?, follows = ? WHERE run = ?",
+                        + " operations = ?, follows = ?, steps = coalesce(?, steps) WHERE run = ?",
                 run.state().word(),
                 run.attempts(),
-                run.fingerprint(),
+                PackedColumns.hash(run.fingerprint()),
                 TimeColumns.of(run.endedAt()),
                 TimeColumns.of(run.wakeAt()),
-                JsonColumns.outcome(run.error()),
-                JsonColumns.text(run.result()),
+                StepText.text(run.error()),
+                result,
                 JsonColumns.operations(run.operations()),
                 JsonColumns.release(run.release()),
+                steps,
                 cached.row());
-        recent.put(run.id(), new CachedRun(cached.row(), cached.rule(), run.state()));
+        recent.put(run.id(), cached.written(run.state(), steps != null));
         count(cached.rule(), cached.state(), run.state());
     }
 
@@ -137,40 +171,27 @@ public final class RunTable {
         return find(run).isPresent();
     }
 
-    private CachedRun require(String run) throws SQLException {
+    Known require(String run) throws SQLException {
         return find(run).orElseThrow(() -> WriteConflicts.unknown("run", run));
     }
 
-    private Optional<CachedRun> find(String run) throws SQLException {
+    private Optional<Known> find(String run) throws SQLException {
         var known = recent.get(run);
         if (known != null || run.compareTo(allKnownAfter) > 0) {
             return Optional.ofNullable(known);
         }
         var found = db.first(
-                "SELECT run, rule, state FROM k_run WHERE id = ?",
-                row -> new CachedRun(row.getLong(1), row.getString(2), RowMappers.state(row.getString(3))),
+                "SELECT run, message, rule, state, steps IS NOT NULL FROM k_run WHERE id = ?",
+                row -> new Known(
+                        row.getLong(1),
+                        row.getLong(2),
+                        row.getString(3),
+                        RowMappers.state(row.getString(4)),
+                        row.getBoolean(5),
+                        List.of()),
                 run);
         found.ifPresent(cached -> recent.put(run, cached));
         return found;
-    }
-
-    void steps(String run, Collection<StepRecord> steps) throws SQLException {
-        long row = row(run);
-        for (var step : steps) {
-            db.update(
-                    "INSERT OR REPLACE INTO k_step(run, step, kind, target, hash, request, outcome, started, ended,"
-                            + " attempts) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                    row,
-                    step.index(),
-                    step.kind(),
-                    step.target(),
-                    step.hash(),
-                    Json.text(step.request()),
-                    JsonColumns.outcome(step.outcome()),
-                    TimeColumns.of(step.startedAt()),
-                    TimeColumns.of(step.endedAt()),
-                    step.attempts());
-        }
     }
 
     private void count(String rule, @Nullable RunState before, RunState after) {

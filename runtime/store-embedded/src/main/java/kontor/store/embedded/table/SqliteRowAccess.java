@@ -7,7 +7,9 @@ import java.util.List;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Write;
 import kontor.kernel.rows.RowAccess;
+import kontor.kernel.rows.RowChanges;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.kernel.run.RunRecord;
@@ -28,12 +30,22 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     private final SqlConnection db;
     private final NounCatalog nouns;
     private final int shard;
+    private final RunChanges runs;
+    private EntityTable.@Nullable Appended lastEvent;
 
-    public SqliteRowAccess(WriterTables tables, NounCatalog nouns, int shard) {
+    private SqliteRowAccess(WriterTables tables, NounCatalog nouns, int shard) {
         this.tables = tables;
         this.db = tables.db;
         this.nouns = nouns;
         this.shard = shard;
+        this.runs = new RunChanges(tables);
+    }
+
+    /** Applies a write to the rows of its shard. */
+    public static void apply(Write write, WriterTables tables, NounCatalog nouns, int shard) throws SQLException {
+        var rows = new SqliteRowAccess(tables, nouns, shard);
+        RowChanges.apply(write, rows);
+        rows.runs.write();
     }
 
     // --- reading
@@ -87,12 +99,8 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public @Nullable StepRecord step(String run, int index) throws SQLException {
-        return db.first(
-                        "SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ? AND step = ?",
-                        RowMappers::step,
-                        tables.runs.row(run),
-                        index)
-                .orElse(null);
+        var step = RunSteps.readOne(db, tables.runs.row(run), index);
+        return step == null ? null : step.parsed();
     }
 
     @Override
@@ -115,13 +123,22 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     @Override
     public void putEntity(Stored stored, boolean overwritten) throws SQLException {
         var table = nouns.get(stored.noun());
-        tables.entities.apply(table, stored, overwritten, tables.vectors);
+        var event = tables.entities.apply(table, stored, overwritten, tables.vectors);
+        if (event.isLong()) {
+            tables.runs.hasWritten(stored.event().key().run(), event.number());
+        }
+        lastEvent = event;
         tables.lag.touch(table, stored);
     }
 
     @Override
     public void addCaused(Stored.Caused caused) throws SQLException {
-        tables.messages.appendCaused(caused.message(), caused.pending());
+        // An open run never depends on a history, which may be damaged, so a message that will have runs gets a copy.
+        if (!caused.pending() && lastEvent != null && lastEvent.holds(caused.message())) {
+            tables.messages.appendDerived(caused.message(), lastEvent.number());
+        } else {
+            tables.messages.appendCaused(caused.message(), caused.pending());
+        }
         tables.lag.touch(caused.message().id());
     }
 
@@ -149,22 +166,22 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
         insert(runs, position, null);
     }
 
-    private void insert(List<RunRecord> runs, long position, @Nullable Message message) throws SQLException {
-        for (var run : runs) {
-            tables.runs.insert(run, position, message);
+    private void insert(List<RunRecord> started, long position, @Nullable Message message) {
+        for (var run : started) {
+            runs.add(run, position, message);
             tables.lag.touch(run.id());
         }
     }
 
     @Override
-    public void putRun(RunRecord run) throws SQLException {
-        tables.runs.update(run);
+    public void putRun(RunRecord run) {
+        runs.move(run);
         tables.lag.touch(run.id());
     }
 
     @Override
-    public void putSteps(String run, Collection<StepRecord> steps) throws SQLException {
-        tables.runs.steps(run, steps);
+    public void putSteps(String run, Collection<StepRecord> steps) {
+        runs.put(run, steps);
         tables.lag.touch(run);
     }
 

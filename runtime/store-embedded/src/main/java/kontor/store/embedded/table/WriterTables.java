@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import kontor.kernel.rows.RowAccess;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.packed.Deflation;
 
 /** All tables on the writer's connection, with their caches. */
 public final class WriterTables {
@@ -15,6 +16,7 @@ public final class WriterTables {
     public final RunTable runs;
     final EntityTable entities;
     final Map<Integer, RowAccess.Head> heads = new HashMap<>();
+    final Deflation deflation = new Deflation();
     public final TableLag lag;
     public final VectorTable vectors;
 
@@ -22,9 +24,9 @@ public final class WriterTables {
             SqlConnection db, int shards, TableLag lag, Consumer<List<VectorTable.VectorChange>> vectorListener)
             throws SQLException {
         this.db = db;
-        this.messages = new MessageTable(db, shards);
+        this.messages = new MessageTable(db, shards, deflation);
         this.runs = new RunTable(db);
-        this.entities = new EntityTable(db);
+        this.entities = new EntityTable(db, deflation);
         this.lag = lag;
         this.vectors = new VectorTable(db, vectorListener);
     }

@@ -1,0 +1,134 @@
+package kontor.store.embedded.table;
+
+import java.io.ByteArrayOutputStream;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import kontor.store.embedded.schema.PackedColumns;
+import kontor.store.embedded.schema.RowMappers;
+import kontor.store.embedded.schema.TimeColumns;
+import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.packed.Deflation;
+import kontor.store.packed.Packer;
+import kontor.store.packed.StepText;
+import kontor.store.packed.Unpacker;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps of runs. Those of a run that has ended are packed into its row. {@code k_step} has the others: of runs that are open or very long, and
+ * those written after the end, as by a retry. A row of {@code k_step} replaces the packed step with its index.
+ *
+ * <p>Packed steps begin with the numbers of some events that the run has written. Those events' changes and the data of the run's message are their
+ * {@linkplain Deflation base}.
+ */
+public final class RunSteps {
+    /** zlib refers no further back than 32 KiB, which the values of a base share. */
+    private static final int BASE_BYTES_OF_A_VALUE = 16 * 1024;
+
+    private static final String ROWS = "SELECT " + RowMappers.STEP + " FROM k_step WHERE run = ?";
+
+    private RunSteps() {}
+
+    /** Reads a run's steps up to an index. The caller is in a transaction or a statement, because a run's end moves its steps. */
+    public static List<StepText> read(SqlConnection db, long run, int last) throws SQLException {
+        var steps = packed(db, run);
+        db.list(ROWS + " AND step <= ?", RowMappers::step, run, last).forEach(step -> steps.put(step.index(), step));
+        return List.copyOf(steps.headMap(last, true).values());
+    }
+
+    static @Nullable StepText readOne(SqlConnection db, long run, int index) throws SQLException {
+        var row = db.first(ROWS + " AND step = ?", RowMappers::step, run, index);
+        return row.isPresent() ? row.get() : packed(db, run).get(index);
+    }
+
+    /** Reads the steps in the run's own row. */
+    static NavigableMap<Integer, StepText> packed(SqlConnection db, long run) throws SQLException {
+        var steps = new TreeMap<Integer, StepText>();
+        db.first(
+                "SELECT r.steps, m.data FROM k_run r JOIN k_message m ON m.position = r.message"
+                        + " WHERE r.run = ? AND r.steps IS NOT NULL",
+                row -> {
+                    var in = unpack(db, row.getBytes(1), PackedColumns.utf8(row.getObject(2), Deflation.NO_BASE));
+                    while (in.hasMore()) {
+                        var step = StepText.read(in);
+                        steps.put(step.index(), step);
+                    }
+                    return steps;
+                },
+                run);
+        return steps;
+    }
+
+    /** Adds the run's rows of {@code k_step} to its steps. Returns false, with only some added, if they are too large to be packed. */
+    static boolean addRows(SqlConnection db, long run, NavigableMap<Integer, StepText> steps) throws SQLException {
+        var size = new long[1];
+        db.readWhile(new Sql(ROWS, List.of(run)), row -> {
+            var step = RowMappers.step(row);
+            steps.put(step.index(), step);
+            size[0] += step.size();
+            return size[0] <= PackedColumns.MAX_BYTES;
+        });
+        return size[0] <= PackedColumns.MAX_BYTES;
+    }
+
+    static void putRows(SqlConnection db, long run, Collection<StepText> steps) throws SQLException {
+        for (var step : steps) {
+            db.update(
+                    "INSERT OR REPLACE INTO k_step(run, step, kind, target, hash, request, outcome, started, ended,"
+                            + " attempts) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                    run,
+                    step.index(),
+                    step.kind(),
+                    step.target(),
+                    step.hash(),
+                    step.request(),
+                    step.outcome(),
+                    TimeColumns.of(step.startedAt()),
+                    TimeColumns.of(step.endedAt()),
+                    step.attempts());
+        }
+    }
+
+    static void deleteRows(SqlConnection db, long run) throws SQLException {
+        db.update("DELETE FROM k_step WHERE run = ?", run);
+    }
+
+    /** Returns the value of the column {@code steps}, for a run of the message at that position. */
+    static byte[] pack(WriterTables tables, Collection<StepText> steps, long message, List<Long> events)
+            throws SQLException {
+        var plain = new Packer(steps.stream().mapToInt(StepText::size).sum());
+        steps.forEach(step -> step.write(plain));
+        var bytes = plain.bytes();
+        var base = bytes.length < Deflation.WORTHWHILE_BYTES
+                ? Deflation.NO_BASE
+                : base(tables.db, tables.messages.data(message), events);
+        var deflated = tables.deflation.deflate(bytes, base);
+        var out = new Packer(deflated.length + 32).number(events.size());
+        events.forEach(out::number);
+        return out.rest(deflated).bytes();
+    }
+
+    private static Unpacker unpack(SqlConnection db, byte[] stored, byte[] data) throws SQLException {
+        var in = new Unpacker(stored);
+        var events = new ArrayList<Long>();
+        for (int left = in.integer(); left > 0; left--) {
+            events.add(in.number());
+        }
+        return new Unpacker(Deflation.inflate(in.rest(), base(db, data, events)));
+    }
+
+    private static byte[] base(SqlConnection db, byte[] data, List<Long> events) throws SQLException {
+        var values = new ArrayList<>(List.of(data));
+        for (long event : events) {
+            db.first("SELECT change FROM k_event WHERE event = ?", row -> row.getObject(1), event)
+                    .ifPresent(change -> values.add(PackedColumns.utf8(change, Deflation.NO_BASE)));
+        }
+        var base = new ByteArrayOutputStream(data.length);
+        values.forEach(value -> base.write(value, 0, Math.min(value.length, BASE_BYTES_OF_A_VALUE)));
+        return base.toByteArray();
+    }
+}

@@ -1,0 +1,65 @@
+package kontor.store.packed;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import kontor.kernel.message.Cause;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link Cause} in bytes. Its ids are written relative to an id in the same row, which mostly is its run's or begins with it. */
+public final class PackedCause {
+    private static final Pattern TRACEPARENT = Pattern.compile("[^-]{2}-[^-]{32}-[^-]{16}-[^-]{2}");
+
+    private PackedCause() {}
+
+    public static byte[] of(Cause cause, String known) {
+        var out = new Packer(128);
+        write(cause, known, out);
+        return out.bytes();
+    }
+
+    public static void write(Cause cause, String known, Packer out) {
+        out.text(cause.event(), known).text(cause.type()).text(cause.run(), known);
+        out.text(cause.rule()).flag(cause.step() != null);
+        if (cause.step() != null) {
+            out.number(cause.step());
+        }
+        // Without its dashes a trace context is hexadecimal.
+        var trace = cause.traceparent();
+        var isUsual = trace != null && TRACEPARENT.matcher(trace).matches();
+        out.text(cause.by()).flag(isUsual).text(trace != null && isUsual ? trace.replace("-", "") : trace);
+        out.text(cause.tracestate()).number(cause.persons().size());
+        cause.persons().forEach(out::text);
+    }
+
+    public static Cause read(Unpacker in, String known) {
+        return new Cause(
+                in.optionalText(known),
+                in.optionalText(),
+                in.optionalText(known),
+                in.optionalText(),
+                in.flag() ? Integer.valueOf(in.integer()) : null,
+                in.optionalText(),
+                traceparent(in),
+                in.optionalText(),
+                persons(in));
+    }
+
+    private static @Nullable String traceparent(Unpacker in) {
+        return in.flag()
+                ? new StringBuilder(in.text())
+                        .insert(50, '-')
+                        .insert(34, '-')
+                        .insert(2, '-')
+                        .toString()
+                : in.optionalText();
+    }
+
+    private static List<String> persons(Unpacker in) {
+        var persons = new ArrayList<String>();
+        for (int left = in.integer(); left > 0; left--) {
+            persons.add(in.text());
+        }
+        return List.copyOf(persons);
+    }
+}
