@@ -164,12 +164,12 @@ public final class CassandraServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server with other ports and an empty folder in place of this one, which must be dead and not the first of
+     * Starts a server with an empty folder in place of this one, which must be dead and not the first of
      * its ring. Returns it when it has fetched its data from the others.
      */
     public CassandraServer replace(Path empty) {
-        var fresh = new Place(FreePorts.one(), FreePorts.one(), place.seedPort(), place.token(), place.datacenter());
-        var successor = new CassandraServer(empty, fresh, guard);
+        // With other ports on the same host, it would read its own announcement as that of a rival, and stop.
+        var successor = new CassandraServer(empty, place, guard);
         successor.start(CassandraConfig.replacing(place));
         return successor;
     }
