@@ -247,7 +247,8 @@ public final class EcommerceBusiness implements Business {
                         throw refuse("of the order " + order.id() + " only " + order.refundable() + " is left");
                     }
                     send($.Return.requested, new Return.Requested(id, order.id(), wanted.amount(), wanted.reason()));
-                    return next($.Return.created, $.Return.id.is(id), minutes(1))
+                    // Its first update is the label; a return that gets none is undone
+                    return next($.Return.updated, $.Return.id.is(id), minutes(1))
                             .orElseThrow(() -> refuse("the return is not confirmed yet; a label may still be mailed"));
                 })
                 .inOrder();

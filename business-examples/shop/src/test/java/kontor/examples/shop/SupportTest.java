@@ -6,6 +6,7 @@ import static kontor.examples.shop.Shop.item;
 import static kontor.examples.shop.Shop.mails;
 import static kontor.examples.shop.Shop.open;
 import static kontor.examples.shop.Shop.order;
+import static kontor.sdk.Do.minutes;
 import static kontor.sdk.Do.money;
 import static kontor.testkit.ModelTurn.answers;
 import static kontor.testkit.ModelTurn.calls;
@@ -17,6 +18,7 @@ import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Order;
 import kontor.examples.vocabulary.Return;
 import kontor.examples.vocabulary.Support;
+import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Task;
 import kontor.testkit.ModelTurn;
 import kontor.testkit.Rehearsal;
@@ -78,6 +80,15 @@ class SupportTest {
             assertThat(world.entity($.Order, "o-1").refundable()).isEqualByComparingTo("80");
             assertThat(told(world, 3)).contains("already started a return");
         });
+    }
+
+    @Test
+    void aReturnThatGetsNoLabelIsNotReportedAsStarted() {
+        asking(ADA.id(), returns("40")).answering("shippo", "createReturnLabel", _ -> {
+                    throw new KontorException("KON-4312", "no carrier");
+                })
+                .after(minutes(2))
+                .then(world -> assertThat(told(world, 3)).contains("not confirmed"));
     }
 
     @Test
