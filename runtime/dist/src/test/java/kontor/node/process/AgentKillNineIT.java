@@ -25,10 +25,9 @@ class AgentKillNineIT {
 
     @Test
     void postgresRepeatsNoToolAndNoAnsweredTurn() throws Exception {
-        try (var server = PostgresServer.create()) {
-            play("kontor.store { kind = postgres, postgres.url = \"postgres://%s:%s@127.0.0.1:%d/%s\" }"
-                    .formatted(PostgresServer.USER, server.password(), server.port(), server.newDatabase()));
-        }
+        var server = PostgresServer.shared();
+        play("kontor.store { kind = postgres, postgres.url = \"postgres://%s:%s@127.0.0.1:%d/%s\" }"
+                .formatted(PostgresServer.USER, server.password(), server.port(), server.newDatabase()));
     }
 
     private void play(String store) throws IOException {
