@@ -84,7 +84,8 @@ class SupportTest {
 
     @Test
     void aReturnThatGetsNoLabelIsNotReportedAsStarted() {
-        asking(ADA.id(), returns("40")).answering("shippo", "createReturnLabel", _ -> {
+        asking(ADA.id(), returns("40"))
+                .answering("shippo", "createReturnLabel", _ -> {
                     throw new KontorException("KON-4312", "no carrier");
                 })
                 .after(minutes(2))
