@@ -1,6 +1,7 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * see.
  */
 final class DefaultAnswers {
+    /** The start of a rehearsal's story, unless it names another. */
+    static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
+
     private DefaultAnswers() {}
 
     static JsonNode to(Call call) {
@@ -112,7 +116,7 @@ final class DefaultAnswers {
                     case "createAccountLink" -> {
                         var wanted = read(call.request(), StripeApi.NewAccountLink.class);
                         yield new StripeApi.AccountLink(
-                                "https://stripe.invalid/" + wanted.account(), Rehearsal.START.plusSeconds(300));
+                                "https://stripe.invalid/" + wanted.account(), START.plusSeconds(300));
                     }
                     case "accountStatus" ->
                         new StripeApi.AccountStatus(call.request().asText(), "active", "active", true, List.of());
@@ -140,10 +144,7 @@ final class DefaultAnswers {
                                 id("TRACK", call),
                                 "usps",
                                 "https://shippo.invalid/" + id("label_", call) + ".pdf",
-                                Rehearsal.START
-                                        .atOffset(ZoneOffset.UTC)
-                                        .toLocalDate()
-                                        .plusDays(3));
+                                START.atOffset(ZoneOffset.UTC).toLocalDate().plusDays(3));
                     case "createReturnLabel" ->
                         new ShippoApi.ReturnLabel(
                                 id("ret_", call),

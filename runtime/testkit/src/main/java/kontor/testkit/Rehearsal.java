@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rehearsal {
     /** The default start of a story: a Monday. */
-    public static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
+    public static final Instant START = DefaultAnswers.START;
 
     private final Model model;
     private final List<StoryEvent> events = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ public final class Fence implements AutoCloseable {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final Pattern REMOTE = Pattern.compile("(?is)(jar:)?(https?|ftp|mailto):.*");
 
+    private static final String STOPPED = " was stopped, because this code is only being tried";
+
     private final Predicate<Class<?>> encloses;
     private final Set<String> stopped = new LinkedHashSet<>();
     private @Nullable String latest;
@@ -35,7 +38,7 @@ public final class Fence implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         Stopped(String call) {
-            super(call + " was stopped, because this code is only being tried");
+            super(call + STOPPED);
         }
     }
 
@@ -50,6 +53,16 @@ public final class Fence implements AutoCloseable {
      */
     public static Fence around(Thread thread) {
         return raise(_ -> thread.equals(Thread.currentThread()) && Brake.mayStop(new Throwable().getStackTrace()));
+    }
+
+    /** Stops the calls that are made while a condition holds for the calling thread. */
+    public static Fence where(BooleanSupplier isInside) {
+        return raise(_ -> isInside.getAsBoolean());
+    }
+
+    /** Whether the error of a run says that a fence has stopped it. */
+    public static boolean hasCaused(String error) {
+        return error.contains(STOPPED);
     }
 
     private static Fence raise(Predicate<Class<?>> encloses) {

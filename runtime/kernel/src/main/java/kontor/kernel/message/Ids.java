@@ -61,6 +61,11 @@ public final class Ids {
                 : base32(digest, 20);
     }
 
+    /** Whether the id of a run says that its message was accepted before a time. */
+    public static boolean isOfRunBefore(String run, Instant instant) {
+        return run.compareTo("r" + time(instant)) < 0;
+    }
+
     // Milliseconds in 45 bits, which sort chronologically until the year 3084.
     private static String time(Instant instant) {
         var text = new char[TIME_DIGITS];

@@ -98,6 +98,11 @@ public final class OwnCode extends InsideStep {
         return step.name();
     }
 
+    /** The class of the step's result. */
+    public Class<?> resultType() {
+        return step.type();
+    }
+
     /** The idempotency key. */
     public String key() {
         return key;

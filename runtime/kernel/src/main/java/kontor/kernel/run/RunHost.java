@@ -128,6 +128,11 @@ public interface RunHost {
         return Provisions.none();
     }
 
+    /** The run that this attempt follows, in a copy of a store. */
+    default Precedent precedent() {
+        return Precedent.NONE;
+    }
+
     /** A run's progress since its last record: its steps, the messages that they sent, and the code that it has chosen. */
     record Progress(
             List<StepRecord> steps,

@@ -278,6 +278,7 @@ final class RunJournal {
         }
         if (before == null || before.outcome() == null) {
             endOfRecord();
+            host.precedent().begins(step, kind, target, request, hash);
         }
         if (before == null) {
             requireFits("the request", step, kind, target, request);

@@ -218,7 +218,7 @@ final class Steps {
         var started = host.clock();
         Outcome outcome;
         try {
-            outcome = action.apply(journal.index(), journal.hash());
+            outcome = host.precedent().outcome(() -> action.apply(journal.index(), journal.hash()));
         } catch (StoreRefusal refusal) {
             outcome = refusal.outcome();
         }
@@ -321,7 +321,10 @@ final class Steps {
     JsonNode suspend(StepKind kind, String target, JsonNode request, IntFunction<Suspension> suspension) {
         var before = journal.begin(kind, target, request);
         if (before != null && before.outcome() != null) {
-            now = before.endedAt() == null || before.endedAt().isBefore(now) ? now : before.endedAt();
+            var ended = before.endedAt() == null
+                    ? now
+                    : host.precedent().continued(runId(), before.index(), before.endedAt());
+            now = ended.isBefore(now) ? now : ended;
             return Values.done(before.outcome());
         }
         var reason = suspension.apply(journal.index());

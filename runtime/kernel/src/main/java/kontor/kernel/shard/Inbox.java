@@ -179,11 +179,12 @@ final class Inbox {
         var id = Ids.run(message.source(), message.id(), rule, row == null ? "" : row, message.accepted());
         var known = context.model().rule(rule);
         var release = RunRelease.of(context.model().release());
-        return known == null
+        var run = known == null
                 ? RunRecord.accepted(id, context.shard(), rule, message, row, "", now, release)
                         .in(RunState.BLOCKED)
                 : RunRecord.accepted(
                         id, context.shard(), known.name(), message, row, known.fingerprint(), now, release);
+        return context.named(run, message);
     }
 
     // --- ticks

@@ -1,9 +1,12 @@
 package kontor.kernel.shard;
 
+import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.RunRecord;
 
 /** The values that all parts of one shard share. Only the release and the pause change. */
 final class ShardContext {
@@ -14,6 +17,7 @@ final class ShardContext {
     private final Guard guard;
     private Model model;
     private boolean paused;
+    private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
     ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
         this.shard = shard;
@@ -64,5 +68,14 @@ final class ShardContext {
 
     Guard guard() {
         return guard;
+    }
+
+    void nameRuns(BiFunction<RunRecord, Message, RunRecord> by) {
+        naming = by;
+    }
+
+    /** Returns a new run with its final id and start. */
+    RunRecord named(RunRecord run, Message message) {
+        return naming.apply(run, message);
     }
 }

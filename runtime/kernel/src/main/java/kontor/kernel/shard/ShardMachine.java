@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateSignal;
@@ -10,11 +11,13 @@ import kontor.kernel.flow.Gates;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.OperationRecord;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitAddress;
@@ -122,6 +125,11 @@ public final class ShardMachine {
         public Settings(int shard, int shards, int maxRuns, int pageSize, int pagesInFlight) {
             this(shard, shards, maxRuns, pageSize, pagesInFlight, Math.max(2, WOKEN / shards));
         }
+    }
+
+    /** Lets a copy of a store give each new run the id and the start of the run that has really happened. Internal. */
+    public void nameRuns(BiFunction<RunRecord, Message, RunRecord> naming) {
+        context.nameRuns(naming);
     }
 
     /** Resumes the work that was under way when the snapshot was taken. */

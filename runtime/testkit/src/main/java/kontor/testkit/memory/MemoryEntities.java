@@ -107,11 +107,23 @@ final class MemoryEntities implements VectorScan {
 
     private void eachMatching(String noun, Filter where, BiConsumer<String, Row> rows) {
         var model = nouns.get(noun);
+        entities.load(noun, where);
         entities.of(noun).forEach((id, row) -> {
             if (row.state.exists() && Matching.test(where, model, id, row.state)) {
                 rows.accept(id, row);
             }
         });
+    }
+
+    List<String> ids(String noun, Filter where, @Nullable String after, int limit) {
+        var model = nouns.get(noun);
+        entities.load(noun, where);
+        return entities.of(noun).tailMap(after == null ? "" : after, after == null).entrySet().stream()
+                .filter(row -> row.getValue().state.exists()
+                        && Matching.test(where, model, row.getKey(), row.getValue().state))
+                .limit(limit)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     List<EntityRow> matching(String noun, Filter where) {
@@ -138,9 +150,10 @@ final class MemoryEntities implements VectorScan {
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return tables.now(() -> {
             var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
-            // Versions begin at 1 and have no gaps.
+            // Versions have no gaps. The first ones may have stayed in the origin.
             var events = row(noun, id).map(row -> row.history).orElse(List.of());
-            var _ = events.subList(Math.clamp(after, 0, events.size()), events.size()).stream()
+            long absent = events.isEmpty() ? 0 : events.getFirst().version() - 1;
+            var _ = events.subList(Math.clamp(after - absent, 0, events.size()), events.size()).stream()
                     .allMatch(page::add);
             return page.items();
         });
@@ -162,6 +175,12 @@ final class MemoryEntities implements VectorScan {
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
         return tables.now(() -> {
+            if (!claims.containsKey(Place.of(claim))) {
+                entities.origin
+                        .claimant(claim)
+                        .ifPresent(owner -> claims.put(
+                                Place.of(claim), new Claim(claim.noun(), claim.field(), claim.value(), owner, 0)));
+            }
             var kept = claims.merge(
                     Place.of(claim),
                     claim,

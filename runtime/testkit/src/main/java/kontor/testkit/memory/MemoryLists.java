@@ -104,6 +104,11 @@ final class MemoryLists implements SlotLists {
     }
 
     @Override
+    public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
+        return tables.now(() -> entities.ids(noun, where, after, limit));
+    }
+
+    @Override
     public CompletionStage<Void> storedRows(String noun, @Nullable String after, Sink<String, JsonNode> sink) {
         return scan(
                 () -> entities.matching(noun, Filter.EVERY).stream()

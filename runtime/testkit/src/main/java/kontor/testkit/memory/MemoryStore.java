@@ -4,12 +4,15 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,28 @@ public final class MemoryStore extends BackendStore {
         this.entities = new MemoryEntities(tables, nouns);
         var lists = new MemoryLists(tables, entities);
         this.backend = new Backend(new MemoryWrites(tables), new MemoryShardRows(tables, lists), entities, lists);
+    }
+
+    /** A store for some nouns that begins with the entities of another. */
+    public MemoryStore(Collection<NounModel> nouns, int shards, Origin origin) {
+        this(nouns, shards);
+        tables.entities.origin = origin;
+    }
+
+    /** Frees the memory of histories, and of the messages whose runs have completed, except those that are still needed. */
+    public void shed(Predicate<Message> isNeeded) {
+        synchronized (tables) {
+            tables.entities.dropHistories();
+            for (var row : tables.messages.after(0).toList()) {
+                if (!row.pending
+                        && !isNeeded.test(row.message)
+                        && row.runs.stream()
+                                .allMatch(id -> tables.runs.require(id).run.state() == RunState.COMPLETED)) {
+                    row.runs.forEach(tables.runs::remove);
+                    tables.messages.remove(row);
+                }
+            }
+        }
     }
 
     // --- personal data

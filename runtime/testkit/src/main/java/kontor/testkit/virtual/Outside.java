@@ -1,8 +1,12 @@
 package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.message.Message;
 import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.Ticket;
 
 /** The outside world, behind all connectors. */
 @FunctionalInterface
@@ -18,5 +22,20 @@ public interface Outside {
     /** The settings, secrets and resources. */
     default Provisions provisions() {
         return Provisions.none();
+    }
+
+    /** Returns the world as one attempt of a run meets it. */
+    default Outside of(Ticket ticket) {
+        return this;
+    }
+
+    /** The run that such an attempt follows. */
+    default Precedent precedent() {
+        return Precedent.NONE;
+    }
+
+    /** Returns a new run, or the same with the id and the start of a run that has really happened. */
+    default RunRecord named(RunRecord run, Message message) {
+        return run;
     }
 }

@@ -30,6 +30,7 @@ final class RunThread {
 
     final String run;
     final long token;
+    final Outside outside;
     final Map<Integer, Outcome> replies = new HashMap<>();
     boolean cancelled;
     /** The step whose reply it waits for, -1 when it waits for none. */
@@ -44,7 +45,8 @@ final class RunThread {
     private @Nullable Request ask;
     private @Nullable Object answer;
 
-    RunThread(String run, long token, @Nullable Duration timeout) {
+    RunThread(String run, long token, @Nullable Duration timeout, Outside outside) {
+        this.outside = outside;
         this.limit = timeout == null ? BodyWatch.LIMIT : Collections.max(List.of(timeout, SHORTEST_LIMIT));
         this.run = run;
         this.token = token;
@@ -79,7 +81,7 @@ final class RunThread {
         thread = Thread.ofVirtual().name("run " + run).start(() -> {
             go.acquireUninterruptibly();
             try {
-                body.run();
+                CodeThreads.marked(body).run();
                 ask(new Request.Died(new IllegalStateException("a run's body returned to its thread")));
             } catch (Throwable e) {
                 ask(new Request.Died(e));

@@ -83,6 +83,10 @@ final class VirtualContext {
         }
     }
 
+    boolean hasTasks() {
+        return !tasks.isEmpty();
+    }
+
     boolean doNext() {
         if (tasks.isEmpty()) {
             return false;

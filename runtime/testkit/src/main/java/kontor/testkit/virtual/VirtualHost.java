@@ -16,6 +16,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
@@ -63,6 +64,11 @@ final class VirtualHost implements RunHost {
     @Override
     public Provisions provisions() {
         return provisions;
+    }
+
+    @Override
+    public Precedent precedent() {
+        return thread.outside.precedent();
     }
 
     @Override

@@ -193,6 +193,11 @@ public final class VirtualNode {
         return operated;
     }
 
+    /** Runs a tick of a rule's schedule, also one of an earlier time, and also if the schedule is paused. The node must be idle. */
+    public void tick(Message tick) {
+        shardOf(tick.subject()).handleAt(new ShardCommand.TickNow(tick.subject(), new Submission(tick)), tick.time());
+    }
+
     /** Pauses or resumes the whole node. Each shard notices with its next command, and a pause outlasts crashes. */
     public void setPaused(boolean next) {
         paused = next;
@@ -253,16 +258,28 @@ public final class VirtualNode {
     /** Lets time pass, from timer to timer. */
     public void advanceTo(Instant time) {
         awaitIdle();
-        for (var next = context.timers.next(); next != null && !next.isAfter(time); next = context.timers.next()) {
-            context.set(next);
-            var due = context.timers.due(next);
-            while (due != null) {
-                context.task(due);
-                due = context.timers.due(next);
-            }
+        while (fireTimers(time)) {
             awaitIdle();
         }
         context.set(time);
+    }
+
+    /** Moves the time to the next timers, and queues their tasks. Returns false if none is due until a time. */
+    public boolean fireTimers(Instant until) {
+        var next = context.timers.next();
+        if (next == null || next.isAfter(until)) {
+            return false;
+        }
+        context.set(next);
+        for (var due = context.timers.due(next); due != null; due = context.timers.due(next)) {
+            context.task(due);
+        }
+        return true;
+    }
+
+    /** Whether nothing can happen without time passing. */
+    public boolean isIdle() {
+        return !context.hasTasks();
     }
 
     /** How many envelopes wait for other shards, and how many runs are in memory: both 0 when all is done. */

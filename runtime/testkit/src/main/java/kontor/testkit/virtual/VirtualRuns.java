@@ -48,7 +48,7 @@ final class VirtualRuns {
         if (rule == null) {
             throw new IllegalStateException("a run of an unknown rule was started: " + ticket.run());
         }
-        var thread = new RunThread(ticket.run().id(), token, rule.options().timeout());
+        var thread = new RunThread(ticket.run().id(), token, rule.options().timeout(), context.outside.of(ticket));
         threads.put(thread.run, thread);
         var host = new VirtualHost(
                 context.model,
@@ -278,7 +278,7 @@ final class VirtualRuns {
                 new Witness.Call(code.kind().word(), code.name(), Json.object().put("key", code.key()), code.key());
         var name = call.connector() + "." + call.operation();
         context.point(Point.Kind.BEFORE_CALL, shard.number, name);
-        var ending = OwnBodies.execute(code, () -> context.outside.execute(call, code));
+        var ending = OwnBodies.execute(code, () -> thread.outside.execute(call, code));
         context.witness.called(
                 call, ending instanceof OwnCode.Ending.Returned(var value) ? value : null, context.now());
         context.point(Point.Kind.AFTER_CALL, shard.number, name);
@@ -291,8 +291,8 @@ final class VirtualRuns {
         Object answer;
         try {
             JsonNode given = attempt == null
-                    ? context.outside.call(call)
-                    : ScopedValue.where(CallAttempt.CURRENT, attempt).call(() -> context.outside.call(call));
+                    ? thread.outside.call(call)
+                    : ScopedValue.where(CallAttempt.CURRENT, attempt).call(() -> thread.outside.call(call));
             context.witness.called(call, given, context.now());
             answer = given;
         } catch (KontorException e) {

@@ -215,6 +215,7 @@ final class VirtualShard implements ShardDriver.Host {
         var snapshot = context.join(context.store.shard(number, horizon));
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
+        machine.nameRuns(context.outside::named);
         if (node.isPaused()) {
             machine.pause();
         }
@@ -265,6 +266,12 @@ final class VirtualShard implements ShardDriver.Host {
     void tell(ShardCommand command) {
         inbound.add(command);
         step();
+    }
+
+    /** Handles a command at once, as if the clock showed another time. */
+    void handleAt(ShardCommand command, Instant time) {
+        driver().handle(command, time);
+        proceed();
     }
 
     private void step() {

@@ -16,7 +16,7 @@ final class VirtualWorkers implements Workers {
 
     @Override
     public void execute(Runnable task) {
-        POOL.execute(task);
+        POOL.execute(CodeThreads.marked(task));
     }
 
     @Override

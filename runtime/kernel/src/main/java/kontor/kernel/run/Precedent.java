@@ -1,0 +1,24 @@
+package kontor.kernel.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.function.Supplier;
+import kontor.kernel.message.Outcome;
+
+/** Guides an attempt in a copy of a store along the run that has really happened. A node's runs have none. Internal. */
+public interface Precedent {
+    Precedent NONE = new Precedent() {};
+
+    /** Reports a step that has no recorded outcome, before it is carried out. */
+    default void begins(int index, StepKind kind, String target, JsonNode request, String hash) {}
+
+    /** Returns the outcome of the read or write that has begun. The action carries it out. */
+    default Outcome outcome(Supplier<Outcome> action) {
+        return action.get();
+    }
+
+    /** Returns the time at which a run continues after a step that has suspended it until {@code ended}. */
+    default Instant continued(String run, int index, Instant ended) {
+        return ended;
+    }
+}
