@@ -118,11 +118,6 @@
         </dependency>
         <dependency>
           <groupId>kontor</groupId>
-          <artifactId>kontor-testkit</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
           <artifactId>kontor-vocabulary</artifactId>
           <scope>test</scope>
         </dependency>

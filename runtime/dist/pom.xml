@@ -167,11 +167,6 @@
           <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-testkit</artifactId>
-          <scope>test</scope>
-        </dependency>
         <!-- For WorkshopKillNineIT. -->
         <dependency>
           <groupId>com.icegreen</groupId>

@@ -68,6 +68,17 @@
       <groupId>kontor</groupId>
       <artifactId>kontor-connectors</artifactId>
     </dependency>
+    <!-- A backtest and a forecast run on the virtual node of rehearsals, which needs no test framework. -->
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-testkit</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Detects the encoding of a file. -->
     <dependency>
       <groupId>com.ibm.icu</groupId>
@@ -160,11 +171,6 @@
         </plugins>
       </build>
       <dependencies>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-testkit</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>kontor</groupId>
           <artifactId>kontor-client</artifactId>

@@ -18,13 +18,25 @@ import org.jspecify.annotations.Nullable;
  * @param inventory the store with its releases; null if releases are not stored
  * @param webhooks the node's webhooks
  * @param files the node's files
+ * @param foresight the node's forecasts; null if it makes none
  */
 public record Deployed(
         Model model,
         Function<RuleModel, List<Does>> does,
         @Nullable Inventory inventory,
         Webhooks webhooks,
-        ServedFiles files) {
+        ServedFiles files,
+        @Nullable Foresight foresight) {
+    /** Creates one without forecasts. */
+    public Deployed(
+            Model model,
+            Function<RuleModel, List<Does>> does,
+            @Nullable Inventory inventory,
+            Webhooks webhooks,
+            ServedFiles files) {
+        this(model, does, inventory, webhooks, files, null);
+    }
+
     /** Creates one without files. */
     public Deployed(
             Model model, Function<RuleModel, List<Does>> does, @Nullable Inventory inventory, Webhooks webhooks) {
@@ -38,11 +50,16 @@ public record Deployed(
 
     /** Returns a copy with these webhooks. */
     public Deployed with(Webhooks other) {
-        return new Deployed(model, does, inventory, other, files);
+        return new Deployed(model, does, inventory, other, files, foresight);
     }
 
     /** Returns a copy with these files. */
     public Deployed withFiles(ServedFiles other) {
-        return new Deployed(model, does, inventory, webhooks, other);
+        return new Deployed(model, does, inventory, webhooks, other, foresight);
+    }
+
+    /** Returns a copy with these forecasts. */
+    public Deployed withForesight(Foresight other) {
+        return new Deployed(model, does, inventory, webhooks, files, other);
     }
 }

@@ -53,6 +53,7 @@ import kontor.ingress.routes.operations.ReleaseRoutes;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
 import kontor.ingress.routes.operations.SignInRoutes;
+import kontor.ingress.routes.operations.WhatIfRoutes;
 import kontor.ingress.routes.tables.TableRoutes;
 import kontor.ingress.server.ActiveRequests;
 import kontor.ingress.server.IoWatchdog;
@@ -305,6 +306,9 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());
+        }
+        if (deployed.foresight() != null) {
+            routes.addAll(new WhatIfRoutes(deployed.foresight()).routes());
         }
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());

@@ -10,6 +10,7 @@ import { Rules } from "./rules.js";
 import { EventList, EventPage } from "./events.js";
 import { RunList, RunPage } from "./runs.js";
 import { Schedules } from "./schedules.js";
+import { Forecast } from "./forecast.js";
 import { Nouns, Rows } from "./rows.js";
 import { Entity } from "./entity.js";
 import { Deliveries } from "./deliveries.js";
@@ -27,6 +28,7 @@ const places = [
   ["events", "Events", "messages send"],
   ["runs", "Runs", "runs"],
   ["schedules", "Schedules", "runs"],
+  ["forecast", "Forecast", "everything"],
   ["db", "Entities", "entities"],
   ["deliveries", "Deliveries", "deliveries"],
   ["webhooks", "Webhooks"],
@@ -73,6 +75,8 @@ function page({ parts, query }) {
       return id ? h(RunPage, { id, key: id }) : h(RunList, { query });
     case "schedules":
       return h(Schedules);
+    case "forecast":
+      return h(Forecast);
     case "db": {
       const [noun, ...row] = rest;
       if (!noun) return h(Nouns);

@@ -8,6 +8,8 @@ import { Editor } from "./editor.js";
 import { nameOf, referred, useLayout, useNames } from "./layout.js";
 import { Value } from "./values.js";
 import { Cause } from "./events.js";
+import { may } from "./access.js";
+import { Next } from "./forecast.js";
 
 const PAGE = 200;
 const MAX_EVENTS = 2000;
@@ -119,6 +121,7 @@ export function Entity({ noun, id }) {
       h(
         "div",
         null,
+        may("everything") ? h(Next, { id }) : null,
         h("h2", null, "History"),
         h("ol", { class: "timeline", reversed: true }, near(events, at).map((one) => h(HistoryEntry, { key: one.version, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
         first > 1 ? h("p", null, h("button", { onClick: earlier }, "Load earlier versions"), h("span", { class: "faint" }, ` before ${first}`)) : null,

@@ -53,6 +53,8 @@ public final class Commands {
                 new SchemaCommand(),
                 new DoctorCommand(),
                 new CheckCommand(),
+                new BacktestCommand(),
+                new ForecastCommand(),
                 new NewCommand(),
                 new DevCommand(),
                 new CompletionCommand());

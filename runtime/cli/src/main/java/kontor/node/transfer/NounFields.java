@@ -21,7 +21,8 @@ public final class NounFields {
     private final List<Field> all = new ArrayList<>();
     private final Set<String> unique = new HashSet<>();
 
-    NounFields(String noun, Shape.Struct shape) {
+    /** Takes the fields of a record. */
+    public NounFields(String noun, Shape.Struct shape) {
         this.noun = noun;
         collect(List.of(), shape);
     }

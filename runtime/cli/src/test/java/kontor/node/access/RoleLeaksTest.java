@@ -69,6 +69,9 @@ class RoleLeaksTest {
         needs("write:Account", other.send("DELETE", account, ""));
         needs("write:Task.complete", other.post("/db/Task/t/complete", "{'outcome':'approved'}"));
         needs("read", other.get("/inventory/rows/Account"));
+        for (var path : List.of("/forecast", "/inventory/log", "/inventory/matching/Account")) {
+            needs("read;", other.get(path));
+        }
         assertThat(other.get("/db").each("noun")).containsExactly("Usage");
         assertThat(command(other, "export").text()).doesNotContain("\"noun\":\"Account\"");
     }

@@ -67,6 +67,10 @@ final class SharedStoreCommandsTest {
 
         assertThat(run("verify").out()).isEqualToIgnoringNewLines("all histories are intact");
         assertThat(run("check").out()).contains("can be deployed");
+        assertThat(run("backtest", "--since", "1d").out())
+                .contains("no difference")
+                .doesNotContain("Not reproduced", " 0 runs");
+        assertThat(run("forecast").out()).contains("If no further message arrives");
         assertThat(run("doctor").out())
                 .contains("and their histories are intact", "personal keys", "every open run has its rule")
                 .doesNotContain("data folder");

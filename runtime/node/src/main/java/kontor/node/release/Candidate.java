@@ -79,4 +79,9 @@ public final class Candidate {
         new DataCheck(model, new StoreInventory(store, releases, false), _ -> {}).refuseUnreadable();
         return model;
     }
+
+    /** Returns the model that a deployment would have in a store, whatever it would do to the rows. */
+    public Model modelFor(Inventory store) {
+        return code.model().in(store.catalog().deploymentOf(id, store::manifest));
+    }
 }

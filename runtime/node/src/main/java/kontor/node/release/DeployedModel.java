@@ -1,6 +1,8 @@
 package kontor.node.release;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.kernel.model.Model;
 import kontor.node.Businesses;
@@ -34,5 +36,11 @@ public final class DeployedModel {
         return Code.Area.BUSINESS.has(refusal.code())
                 || Code.BUSINESS_NOT_LOADED.is(refusal.code())
                 || Code.RELEASE_NOT_LOADED.is(refusal.code());
+    }
+
+    /** Returns a function that loads the earlier releases of a store by their ids. */
+    public static Function<String, Optional<Model>> earlier(JournalStore store, Path scratch, Model newest) {
+        var loader = new ReleaseLoader(new ReleaseStore(store.plain()), scratch);
+        return id -> loader.modelIfKept(id, newest);
     }
 }

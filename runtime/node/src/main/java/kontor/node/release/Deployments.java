@@ -21,9 +21,13 @@ import kontor.kernel.model.Model;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
+import kontor.kernel.release.StoredPast;
 import kontor.kernel.run.Databases;
 import kontor.kernel.run.Provisions;
 import kontor.node.config.NodeConfig;
+import kontor.node.whatif.NodeForecasts;
+import kontor.node.whatif.Production;
+import kontor.node.whatif.Release;
 import kontor.pekko.LiveModel;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -127,7 +131,17 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     /** Returns the current release in the form that the HTTP server needs. */
     public synchronized Deployed deployed() {
-        return new Deployed(live.get(), running.release().code::does, inventory).withFiles(files);
+        return new Deployed(live.get(), running.release().code::does, inventory)
+                .withFiles(files)
+                .withForesight(forecasts(live.get()));
+    }
+
+    // The copy gets a model of its own, which forwards nothing to subscribers.
+    private NodeForecasts forecasts(Model model) {
+        var past = new StoredPast(store, model, PekkoNode.CLOCK, config.node().shards(), config.retention(), true);
+        var release =
+                new Release(model.in(model.deployment()), provisions.settings(), id -> loader.modelIfKept(id, model));
+        return new NodeForecasts(new Production(past, inventory), release);
     }
 
     /** Notifies a listener of each release after the one that it knows. */

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
@@ -66,6 +67,18 @@ final class ReleaseLoader {
             release.model = model;
         }
         return model;
+    }
+
+    /** Like {@link #model}, but empty for a release that cannot be loaded. */
+    Optional<Model> modelIfKept(String id, Model newest) {
+        try {
+            return Optional.of(model(id, newest));
+        } catch (KontorException e) {
+            if (Code.RELEASE_NOT_LOADED.is(e.code())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     private synchronized Loaded load(String id) {

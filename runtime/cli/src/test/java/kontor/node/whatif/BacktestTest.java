@@ -1,0 +1,408 @@
+package kontor.node.whatif;
+
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.kernel.port.Futures;
+import kontor.kernel.provision.Settings;
+import kontor.kernel.release.StoredPast;
+import kontor.node.Businesses;
+import kontor.node.TestNode;
+import kontor.node.change.Operator;
+import kontor.node.change.Sources;
+import kontor.node.change.Stage;
+import kontor.node.cli.CommandLines.Printed;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.NodeInventory;
+import kontor.node.release.Candidate;
+import kontor.testkit.FreePorts;
+import kontor.testkit.postgres.PostgresServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A yard has billed rentals, a clerk has settled and edited bills, and a schedule has dunned. Other code is played against that. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // Set before the first test.
+class BacktestTest {
+    private static final long SEED = Long.getLong("kontor.seed", 38);
+
+    @TempDir
+    static Path folder;
+
+    private static Path ledger;
+    private static Sources yard;
+    private static Path dearer;
+    private static Stage stage;
+    private static Operator operator;
+    private static Instant half;
+
+    @BeforeAll
+    static void trade() throws IOException, InterruptedException {
+        ledger = folder.resolve("ledger");
+        yard = Hire.sources(ledger);
+        dearer = yard.edit(Hire.PRICE, "money(\"12.50\")").jar(folder);
+        stage = new Stage(Files.createDirectory(folder.resolve("first")), yard);
+        operator = stage.operator();
+        half = story(operator);
+    }
+
+    /** Returns a time in the middle of the story. */
+    private static Instant story(Operator node) {
+        System.out.println("seed " + SEED);
+        var random = new Random(SEED);
+        var booked = node.send("Rental.booked", "{'id':'early'}");
+        node.awaitState(booked, "sleeping");
+        IntStream.range(0, 12).mapToObj(n -> rental(n, random)).toList().parallelStream()
+                .forEach(data -> node.send("Rental.ended", data));
+        Hire.settle(node);
+        var middle = Instant.now();
+        node.wake(booked);
+        node.awaitState(booked, "waiting");
+        Hire.happens(node, "Rental.logged", "{'id':'early'}");
+        IntStream.range(12, 20).forEach(n -> node.send("Rental.ended", rental(n, random)));
+        Hire.settle(node);
+        Hire.happens(
+                node, "Bill.settled", "{'id':'" + bill(node, "r-3").get("id").asText() + "'}");
+        node.write("PATCH", "/db/Bill/" + bill(node, "r-4").get("id").asText(), "{'note':'<b>asked</b>'}");
+        node.write("POST", "/schedules/Yard.dun/run", "");
+        Hire.settle(node);
+        return middle;
+    }
+
+    private static String rental(int number, Random random) {
+        return "{'id':'r-%d','account':'a-%d','days':%d}".formatted(number, random.nextInt(7), 1 + random.nextInt(6));
+    }
+
+    private static JsonNode bill(Operator node, String rental) {
+        return Hire.rows(node, "Bill").stream()
+                .filter(bill -> bill.get("rental").asText().equals(rental))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @AfterAll
+    static void stop() {
+        stage.close();
+    }
+
+    private static Printed backtest(Path jar, String... more) {
+        var options = Stream.of("backtest", "--business", jar.toString(), "--url", operator.url());
+        var since = List.of(more).contains("--since") ? Stream.<String>of() : Stream.of("--since", "2020-01-01");
+        return kontor(Stream.of(options, since, Stream.of(more))
+                .flatMap(Function.identity())
+                .toArray(String[]::new));
+    }
+
+    private static JsonNode report(Path jar, int exit, String... more) {
+        var printed = backtest(
+                jar, Stream.concat(Stream.of("--json"), Stream.of(more)).toArray(String[]::new));
+        assertThat(printed.exit()).as(printed.out() + printed.err()).isEqualTo(exit);
+        return printed.json();
+    }
+
+    private static List<String> differences(JsonNode report) {
+        return report.get("differences")
+                .valueStream()
+                .map(one -> "%s %s +%s -%s ~%s"
+                        .formatted(
+                                one.get("rule").asText(),
+                                one.get("kind").asText(),
+                                one.get("added"),
+                                one.get("removed"),
+                                one.get("changed")))
+                .toList();
+    }
+
+    private static long deliveries(Operator node, String where) {
+        return node.count("Delivery", where);
+    }
+
+    @Test
+    void theSameCodeInAnotherJarReproducesEveryRunWithItsIdsTimesAndRandomNumbers() {
+        var same = yard.file("notes.txt", "another release").jar(folder);
+
+        for (var since : List.of("2020-01-01", half.toString())) {
+            var report = report(same, 0, "--since", since);
+
+            assertThat(report.get("differences")).isEmpty();
+            assertThat(report.get("notReproduced")).isEmpty();
+            assertThat(report.get("runs").asInt()).isGreaterThan(20);
+        }
+    }
+
+    @Test
+    void anEditedPriceGivesTheDifferenceThatASecondNodeWithThatPriceHas() throws IOException, InterruptedException {
+        var report = report(dearer, 1);
+
+        try (var second = new Stage(Files.createDirectory(folder.resolve("second")), dearer, "kontor.shards = 8")) {
+            var other = second.operator();
+            story(other);
+            long large = deliveries(other, "{'channel':'slack'}") - deliveries(operator, "{'channel':'slack'}");
+            long dunned = deliveries(other, "{'subject':'Overdue'}") - deliveries(operator, "{'subject':'Overdue'}");
+            long clients = Hire.rows(other, "Client").stream()
+                    .filter(row -> !Hire.rows(operator, "Client").contains(row))
+                    .count();
+            assertThat(List.of(large, dunned))
+                    .as("the story reaches both thresholds")
+                    .allMatch(count -> count > 0);
+            assertThat(differences(report))
+                    .containsExactlyInAnyOrder(
+                            "Yard.bill row +0 -0 ~" + (20 + clients),
+                            "Yard.bill mail +0 -0 ~20",
+                            "Yard.dun mail +" + dunned + " -0 ~0",
+                            "Yard.large call +" + large + " -0 ~0");
+            assertThat(report.at("/sums/0/difference").decimalValue())
+                    .isEqualByComparingTo(
+                            Hire.total(other, "Bill", "total").subtract(Hire.total(operator, "Bill", "total")));
+            assertThat(report.at("/sums/1/difference").decimalValue())
+                    .isEqualByComparingTo(
+                            Hire.total(other, "Client", "owed").subtract(Hire.total(operator, "Client", "owed")));
+        }
+        assertThat(report.get("notReproduced")).isEmpty();
+    }
+
+    @Test
+    void aPeriodBeginsWithTheRowsAsTheyWereAndEndsWhereItIsTold() {
+        assertThat(report(dearer, 1, "--since", half.toString())
+                        .at("/sums/0/rows")
+                        .asInt())
+                .isEqualTo(8);
+        assertThat(report(dearer, 1, "--until", half.toString())
+                        .at("/sums/0/rows")
+                        .asInt())
+                .isEqualTo(12);
+    }
+
+    @Test
+    void aStepThatIsAddedBeforeOthersIsTheOnlyDifferenceAndItsBodyIsNotExecuted() throws IOException {
+        var jar = yard.edit(
+                        "// first",
+                        "step(\"audit\", key -> post()); send($.Email.send, Mail.to(\"x@example.com\", \"copy\"));")
+                .jar(folder);
+        var last = operator.get("/events?limit=1");
+        long posted = Files.size(ledger);
+
+        var report = report(jar, 1);
+
+        assertThat(differences(report))
+                .containsExactlyInAnyOrder("Yard.bill mail +20 -0 ~0", "Yard.bill call +20 -0 ~0");
+        assertThat(report.get("assumed").asInt()).isEqualTo(20);
+        assertThat(operator.get("/events?limit=1")).isEqualTo(last);
+        assertThat(ledger).hasSize(posted);
+    }
+
+    @Test
+    void aCallOutsideAStepIsStoppedAndItsRunsAreNotReproduced() throws IOException {
+        long posted = Files.size(ledger);
+
+        var report = report(
+                yard.edit("var bill = db.update", "post(); var bill = db.update")
+                        .jar(folder),
+                0);
+
+        assertThat(report.at("/notReproduced/0/reason").asText()).isEqualTo("outside");
+        assertThat(report.get("notes").toString()).contains("FileOutputStream");
+        assertThat(ledger).hasSize(posted);
+    }
+
+    @Test
+    void aRuleThatIsRemovedTakesItsEffectsWithItAndCodeThatThrowsIsAFailure() {
+        var edited = yard.edit(".when(bill -> bill.total().compareTo(money(\"55\")) > 0)", ".when(bill -> false)")
+                .edit("var bill = db.update", "if (true) throw new IllegalStateException(); var bill = db.update");
+
+        assertThat(differences(report(edited.jar(folder), 1)))
+                .containsExactlyInAnyOrder(
+                        "Yard.large call +0 -" + deliveries(operator, "{'channel':'slack'}") + " ~0",
+                        "Yard.settle row +0 -0 ~2",
+                        "Yard.settle call +0 -1 ~0",
+                        "Yard.settle failure +1 -0 ~0");
+    }
+
+    @Test
+    void theTableAndThePageSayHowMuchHigherTheBillsWouldHaveBeen() throws IOException {
+        var page = folder.resolve("report.html");
+
+        var printed = backtest(dearer, "--html", page.toString());
+
+        var more = Hire.total(operator, "Bill", "total")
+                .multiply(new BigDecimal("0.25"))
+                .setScale(2, RoundingMode.UNNECESSARY);
+        var sentence = "Bill.total would have been " + more + " higher, in 20 rows, for "
+                + Hire.rows(operator, "Client").size() + " values of account.";
+        assertThat(printed.out()).contains(sentence);
+        assertThat(Files.readString(page)).contains(sentence, "<svg", "<rect").doesNotContain("<script");
+    }
+
+    @Test
+    void correctionsOfAFolderCanBeImportedAndKeepARowThatAClerkHasEditedApart()
+            throws IOException, InterruptedException {
+        var own = Files.createDirectory(folder.resolve("bad"));
+        try (var bad = new Stage(own, dearer, "kontor.shards = 8")) {
+            story(bad.operator());
+        }
+        var fixed = yard.jar(folder);
+        var file = own.resolve("fix.csv");
+
+        var printed = kontor(
+                "backtest",
+                "--business",
+                fixed.toString(),
+                "--data",
+                own.resolve("data").toString(),
+                "--conf",
+                own.resolve("kontor.conf").toString(),
+                "--since",
+                "1d",
+                "--corrections",
+                file.toString());
+
+        assertThat(printed.exit()).as(printed.err()).isEqualTo(1);
+        assertThat(Files.readAllLines(file)).hasSize(20).startsWith("id,total");
+        assertThat(Files.readAllLines(own.resolve("fix.changed.csv"))).hasSize(2);
+        try (var again = new Stage(own, fixed, "kontor.shards = 8")) {
+            var url = again.operator().url();
+            Map.of("fix.csv", "Bill", "fix.changed.csv", "Bill", "fix.Client.csv", "Client")
+                    .forEach((name, noun) -> assertThat(
+                                    kontor("import", noun, own.resolve(name).toString(), "--url", url)
+                                            .exit())
+                            .isZero());
+            assertThat(Hire.total(again.operator(), "Bill", "total"))
+                    .isEqualByComparingTo(Hire.total(operator, "Bill", "total"));
+            assertThat(Hire.total(again.operator(), "Client", "owed"))
+                    .isEqualByComparingTo(Hire.total(operator, "Client", "owed"));
+        }
+    }
+
+    @Test
+    void aForgottenPersonIsReportedAsThat() throws IOException, InterruptedException {
+        var club = Sources.of("club", "Club")
+                .type(
+                        "club.Member",
+                        "@Noun public record Member(String id, @Personal String name, int fee) { @Verb public record Joined(String id) {} }")
+                .type("club.Club", """
+                        public final class Club implements Business {
+                            final Rule greet = on($.Member.joined, joined -> {
+                                var member = db.get($.Member, joined.id());
+                                send($.Email.send, Mail.text("club@example.com", "Hello", "Dear " + member.name()));
+                            });
+                        }""");
+        var own = Files.createDirectory(folder.resolve("club"));
+        var jar = club.edit("Dear ", "Hi ").jar(folder).toString();
+        try (var node = new Stage(own, club)) {
+            for (var id : List.of("ada", "bob")) {
+                node.operator().write("POST", "/db/Member", "{'id':'%s','name':'Name of %<s','fee':1}".formatted(id));
+                Hire.happens(node.operator(), "Member.joined", "{'id':'" + id + "'}");
+            }
+            assertThat(kontor(
+                                    "forget",
+                                    "Member",
+                                    "ada",
+                                    "--url",
+                                    node.operator().url())
+                            .exit())
+                    .isZero();
+
+            var report = kontor(
+                            "backtest",
+                            "--business",
+                            jar,
+                            "--url",
+                            node.operator().url(),
+                            "--since",
+                            "1d",
+                            "--json")
+                    .json();
+
+            assertThat(differences(report)).as(report.toString()).containsExactlyInAnyOrder("Club.greet mail +0 -0 ~1");
+            assertThat(report.get("notReproduced").findValuesAsText("reason"))
+                    .isNotEmpty()
+                    .containsOnly("forgotten");
+            assertThat(report.toString()).doesNotContain("Name of ada");
+        }
+    }
+
+    @Test
+    void aStoreOnPostgresIsReadBesideItsNode() throws IOException, InterruptedException, SQLException {
+        var server = PostgresServer.shared();
+        var url = server.url(server.newDatabase()) + "?user=" + PostgresServer.USER + "&password=" + server.password();
+        var own = Files.createDirectory(folder.resolve("postgres"));
+        var settings = "kontor { shards = 4, cluster.port = %d, store { kind = postgres, postgres.url = \"%s\" } }"
+                .formatted(FreePorts.one(), url);
+        try (var node = new Stage(own, yard, settings)) {
+            var middle = story(node.operator());
+            var conf = own.resolve("kontor.conf").toString();
+
+            var report = kontor(
+                            "backtest",
+                            "--business",
+                            dearer.toString(),
+                            "--conf",
+                            conf,
+                            "--since",
+                            middle.toString(),
+                            "--json")
+                    .json();
+
+            assertThat(report.get("sums").findValues("difference"))
+                    .isEqualTo(report(dearer, 1, "--since", half.toString())
+                            .get("sums")
+                            .findValues("difference"));
+            assertThat(report.get("notReproduced")).isEmpty();
+            assertThat(kontor("forecast", "--conf", conf, "--subject", "early").out())
+                    .contains("Due to desk@example.com");
+        }
+    }
+
+    @Test
+    void aPrunedTimeIsReportedAsThatAndTheRestIsCompared() {
+        var jar = yard.jar(folder);
+        try (var node = TestNode.start(folder.resolve("pruned"), Map.of(), jar);
+                var client = new NodeClient(node.url(), null)) {
+            var clerk = new Operator(node.url());
+            Hire.happens(clerk, "Rental.ended", "{'id':'old','account':'a','days':1}");
+            assertThat(Futures.await(node.store().prune(Instant.now()))).isPositive();
+            Hire.happens(clerk, "Rental.ended", "{'id':'new','account':'a','days':2}");
+            var inventory = new NodeInventory(client);
+            var model = new Candidate(Businesses.load(List.of(dearer))).modelFor(inventory);
+            var past = new StoredPast(node.store(), model, InstantSource.system(), 0, Duration.ZERO, true);
+            var release = new Release(model, Settings.NONE, _ -> Optional.empty());
+
+            var report = Fenced.inCommand(
+                    fence -> new Backtest(new Production(past, inventory), release, Instant.EPOCH, null, _ -> {})
+                            .run(fence, null));
+
+            assertThat(report.notes()).singleElement().asString().contains("pruned");
+            assertThat(report.sums())
+                    .extracting(sum -> sum.noun() + " " + sum.difference())
+                    .containsExactly("Bill 5.00", "Client 5.00");
+        }
+    }
+
+    @Test
+    void aPeriodInTheFutureAndAFileThatCannotBeWrittenAreRefusedBeforeTheWork() {
+        assertThat(backtest(dearer, "--since", "2999-01-01").err()).contains("in the future");
+        assertThat(backtest(dearer, "--html", folder.resolve("none/page.html").toString())
+                        .err())
+                .contains("KON-1981");
+    }
+}

@@ -1,0 +1,96 @@
+package kontor.node.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import kontor.node.change.Operator;
+import kontor.node.change.Sources;
+
+/** A yard that rents out machines. Its steps write to a file, so that a test sees whether anything has left a copy. */
+final class Hire {
+    static final String PRICE = "money(\"10.00\")";
+
+    private Hire() {}
+
+    static Sources sources(Path ledger) {
+        return Sources.of("hire", "Yard")
+                .type(
+                        "hire.Bill",
+                        "@Noun public record Bill(String id, @Indexed String account, String rental, BigDecimal total, java.time.Instant at, int luck, boolean paid, @Nullable String note) { @Verb public record Settled(String id) {} }")
+                .type("hire.Client", """
+                        @Noun public record Client(String id, int rentals, BigDecimal owed) {}""")
+                .type("hire.Rental", """
+                        @Noun public interface Rental {
+                            @Verb public record Ended(String id, String account, int days) {}
+                            @Verb public record Booked(String id) {}
+                            @Verb public record Due(String id) {}
+                            @Verb public record Logged(String id) {}
+                        }""")
+                .type("hire.Yard", """
+                        public final class Yard implements Business {
+                            static void post() {
+                                try (var out = new java.io.FileOutputStream("%s", true)) { out.write(1); }
+                                catch (java.io.IOException e) { throw new IllegalStateException(e); }
+                            }
+                            final Rule bill = on($.Rental.ended, rental -> {
+                                // first
+                                var total = %s.multiply(BigDecimal.valueOf(rental.days()));
+                                db.create($.Bill, new Bill(newId(), rental.account(), rental.id(), total, now(), kontor.sdk.spi.Run.current().random().nextInt(1000), false, null));
+                                db.upsert($.Client, rental.account(), $.Client.rentals.plus(1), $.Client.owed.plus(total));
+                                send($.Email.send, Mail.text(rental.account() + "@example.com", "Bill", "Pay " + total));
+                            });
+                            final Rule settle = on($.Bill.settled, settled -> {
+                                var bill = db.update($.Bill, settled.id(), $.Bill.paid.to(true));
+                                db.update($.Client, bill.account(), $.Client.owed.plus(bill.total().negate()));
+                                step("books", key -> post());
+                            });
+                            final Rule large = on($.Bill.created, bill -> api.slack.send("sales", "large: " + bill.rental()))
+                                    .when(bill -> bill.total().compareTo(money("55")) > 0);
+                            final Rule remind = on($.Rental.booked, rental -> {
+                                send($.Rental.due, new Rental.Due(rental.id()), in(days(20)));
+                                sleep(days(7));
+                                send($.Email.send, Mail.text("desk@example.com", "Soon", rental.id()));
+                                step("crm", key -> post());
+                                if (next($.Rental.logged, $.Rental.id.is(rental.id()), days(3)).isEmpty()) {
+                                    db.upsert($.Client, rental.id(), $.Client.owed.plus(money("2.50")));
+                                }
+                            });
+                            final Rule due = on($.Rental.due, rental -> send($.Email.send, Mail.text("desk@example.com", "Due", rental.id())));
+                            final Rule dun = every("0 0 29 2 *", () -> each($.Client, where($.Client.owed.atLeast(money("100"))),
+                                    client -> send($.Email.send, Mail.text(client.id() + "@example.com", "Overdue", "Please pay"))));
+                            // rules
+                        }""".formatted(ledger, PRICE));
+    }
+
+    /** Sends a message, and waits until no run is executing. */
+    static void happens(Operator operator, String type, String data) {
+        operator.send(type, data);
+        settle(operator);
+    }
+
+    /** Waits until two looks in a row find the same newest message, and no run that executes. */
+    static void settle(Operator operator) {
+        var last = new AtomicReference<String>("");
+        Operator.await(
+                () -> operator.get("/runs?state=running&limit=1").get("items").isEmpty()
+                        ? operator.get("/events?limit=1").toString()
+                        : "",
+                seen -> !seen.isEmpty() && seen.equals(last.getAndSet(seen)));
+    }
+
+    static List<JsonNode> rows(Operator operator, String noun) {
+        return operator.get("/db/" + noun + "?limit=1000")
+                .get("items")
+                .valueStream()
+                .map(row -> row.get("state"))
+                .toList();
+    }
+
+    static BigDecimal total(Operator node, String noun, String field) {
+        return rows(node, noun).stream()
+                .map(row -> row.get(field).decimalValue())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+}

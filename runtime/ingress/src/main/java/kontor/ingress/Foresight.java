@@ -1,0 +1,21 @@
+package kontor.ingress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.release.Past;
+import org.jspecify.annotations.Nullable;
+
+/** The node's part in backtests and forecasts. Internal. */
+public interface Foresight {
+    /** The record of the node's store. */
+    Past past();
+
+    /** Starts a forecast, or looks after the one that was started with the same arguments. It waits for a second at most. */
+    Answer forecast(long days, @Nullable String subject);
+
+    /** The state of a forecast. */
+    sealed interface Answer {
+        record Working(String progress) implements Answer {}
+
+        record Ready(JsonNode report) implements Answer {}
+    }
+}

@@ -1,0 +1,155 @@
+package kontor.node.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.node.whatif.BacktestReport.Difference;
+import kontor.node.whatif.BacktestReport.Example;
+import kontor.node.whatif.BacktestReport.Kind;
+import kontor.node.whatif.BacktestReport.NotReproduced;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the results of a backtest, and knows which entities and messages the edit has reached. */
+final class Findings {
+    private static final int EXAMPLES = 50;
+
+    private final Model model;
+    private final Map<Row, Reach> reached = new TreeMap<>();
+    private final Set<String> nouns = new HashSet<>();
+    private final Set<String> types = new HashSet<>();
+    private final Map<Row, Reason> doubtful = new HashMap<>();
+    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<LocalDate, Long> days = new TreeMap<>();
+    private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
+    long assumed;
+
+    /** The rule that has first written an entity differently, and when. */
+    record Reach(String rule, Instant at) {}
+
+    private static final class Group {
+        final String rule;
+        final Kind kind;
+        final List<Example> examples = new ArrayList<>();
+        long added;
+        long removed;
+        long changed;
+
+        Group(String rule, Kind kind) {
+            this.rule = rule;
+            this.kind = kind;
+        }
+    }
+
+    Findings(Model model) {
+        this.model = model;
+    }
+
+    /** Notes that a step is added, removed or changed because of the edit. */
+    void differs(String rule, Instant at, @Nullable Step was, @Nullable Step wouldBe) {
+        var step = wouldBe == null ? Objects.requireNonNull(was) : wouldBe;
+        if (step.writes()) {
+            var row = step.row().in(model);
+            reached.putIfAbsent(row, new Reach(rule, at));
+            nouns.add(row.noun());
+        } else if (step.sends()) {
+            reach(step.target());
+        } else if (step.isMail() || step.isCall()) {
+            add(rule, step.isMail() ? Kind.MAIL : Kind.CALL, at, new Example(step.title(), shown(was), shown(wouldBe)));
+        }
+    }
+
+    private static @Nullable JsonNode shown(@Nullable Step step) {
+        return step == null ? null : step.kind().isOwnCode() ? Json.object() : step.request();
+    }
+
+    void add(String rule, Kind kind, Instant at, Example example) {
+        var group = groups.computeIfAbsent(rule + " " + kind, _ -> new Group(rule, kind));
+        if (example.was() == null) {
+            group.added++;
+        } else if (example.wouldBe() == null) {
+            group.removed++;
+        } else {
+            group.changed++;
+        }
+        if (group.examples.size() < EXAMPLES) {
+            group.examples.add(example);
+        }
+        days.merge(Forecast.day(at), 1L, Long::sum);
+    }
+
+    /** Notes that the messages of a type, or the answers to them, may differ. */
+    void reach(String type) {
+        types.add(type);
+    }
+
+    boolean hasReachedType(String type) {
+        int dot = type.indexOf('.');
+        return types.contains(type) || (dot > 0 && nouns.contains(type.substring(0, dot)));
+    }
+
+    /** Whether the edit has reached the entity or the rows that a step reads or writes. */
+    boolean hasReached(Step step) {
+        return (step.writes() || step.readsEntity())
+                ? reached.containsKey(step.row())
+                : step.readsRows() && nouns.contains(step.target());
+    }
+
+    Map<Row, Reach> reached() {
+        return reached;
+    }
+
+    /** Notes that a step has happened on one side only, and not because of the edit. */
+    void doubt(Step step, Reason reason) {
+        if (step.writes()) {
+            doubtful.putIfAbsent(step.row().in(model), reason);
+        }
+    }
+
+    /** Returns the reason why an entity of the copy cannot be trusted; null if it can. */
+    @Nullable
+    Reason doubtAbout(Row row) {
+        return doubtful.get(row);
+    }
+
+    void notReproduced(String rule, Reason reason, String example) {
+        notReproduced.merge(
+                rule + " " + reason,
+                new NotReproduced(rule, reason.word, reason.explanation, 1, example),
+                (first, _) -> new NotReproduced(
+                        rule, first.reason(), first.explanation(), first.count() + 1, first.example()));
+    }
+
+    List<NotReproduced> notReproduced() {
+        return List.copyOf(notReproduced.values());
+    }
+
+    List<Difference> differences() {
+        return groups.values().stream()
+                .map(one -> new Difference(
+                        one.rule,
+                        one.kind,
+                        one.added + one.removed + one.changed,
+                        one.added,
+                        one.removed,
+                        one.changed,
+                        one.examples))
+                .toList();
+    }
+
+    List<BacktestReport.Day> days(Instant since, Instant until) {
+        return Forecast.day(since)
+                .datesUntil(Forecast.day(until).plusDays(1))
+                .map(day -> new BacktestReport.Day(day.toString(), days.getOrDefault(day, 0L)))
+                .toList();
+    }
+}

@@ -1,0 +1,222 @@
+package kontor.node.whatif;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.guard.Fence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Store;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.shard.ShardEvent;
+import org.jspecify.annotations.Nullable;
+
+/** Lets a copy of the present run on, without new messages, and counts its effects by day and rule. */
+public final class Forecast implements Copy.Script {
+    /** The longest period, in days. */
+    public static final int MAX_DAYS = 3_660;
+
+    private static final int LISTED = 100;
+
+    private final Model model;
+    private final @Nullable String subject;
+    private final Consumer<String> progress;
+    private final Rules rules = new Rules();
+    private final Map<String, Follower> open = new HashMap<>();
+    private final Set<String> concerned = new HashSet<>();
+    private final Map<LocalDate, Map<String, Tally>> days = new TreeMap<>();
+    private final List<ForecastReport.Effect> next = new ArrayList<>();
+    private final Map<String, ForecastReport.Failure> failures = new TreeMap<>();
+    private final Instant from;
+    private final Instant until;
+    private final List<String> notes = new ArrayList<>();
+    private final Copy copy;
+    private long assumed;
+
+    private Forecast(
+            Production production, Release release, int length, @Nullable String subject, Consumer<String> progress) {
+        var past = production.past();
+        var overview = past.overview();
+        this.model = release.model();
+        this.subject = subject;
+        this.progress = progress;
+        this.from = overview.now();
+        this.until = from.plus(Duration.ofDays(length));
+        var carried = new CarriedRuns(past, release, null, until, progress);
+        var contents = carried.events(past);
+        Copy.delayed(past, model, overview.shards(), until).forEach(contents::add);
+        overview.schedules()
+                .forEach(row ->
+                        contents.addAll(schedule(row, production.inventory().isLive())));
+        carried.leftOut().stream()
+                .collect(Collectors.groupingBy(one -> one.run().rule(), TreeMap::new, Collectors.counting()))
+                .forEach((rule, count) -> notes.add(rule + ": no code can continue " + count + " of its runs"));
+        this.copy = new Copy(
+                release, new StartingRows(past, model, null, _ -> List.of()), contents, carried.kept(), from, this);
+    }
+
+    /**
+     * Returns the forecast of a number of days.
+     *
+     * @param subject an id, to count only its runs, the runs that they cause, its writes and the mails to it
+     * @param fence the fence around this work
+     * @param progress is told how far the work is, and may throw to end it
+     */
+    public static ForecastReport of(
+            Production production,
+            Release release,
+            int days,
+            @Nullable String subject,
+            Fence fence,
+            Consumer<String> progress) {
+        var forecast = new Forecast(production, release, days, subject, progress);
+        forecast.copy.advanceTo(forecast.until);
+        fence.stopped().forEach(call -> forecast.notes.add(call + " is called outside a step, and was stopped"));
+        return forecast.report();
+    }
+
+    // A node that starts on a folder first makes up for the ticks that it has missed.
+    private static List<ShardEvent> schedule(Store.ScheduleRow row, boolean isLive) {
+        if (row.paused()) {
+            return List.of(new ShardEvent.Paused(row.rule(), true));
+        }
+        return isLive || row.ticks().isEmpty()
+                ? List.of()
+                : List.of(
+                        new ShardEvent.Ticked(row.rule(), row.ticks().getFirst().tick(), null));
+    }
+
+    @Override
+    public Guide guide(Ticket ticket) {
+        var run = ticket.run();
+        if (subject != null
+                && (subject.equals(run.subject())
+                        || subject.equals(run.row())
+                        || concerned.contains(Rules.parent(ticket.message())))) {
+            concerned.add(run.id());
+        }
+        return open.computeIfAbsent(run.id(), _ -> new Follower(run, rules.of(run, ticket.message())));
+    }
+
+    private final class Follower implements Guide {
+        final RunRecord run;
+        final String rule;
+        private int counted = -1;
+        private boolean counts;
+
+        Follower(RunRecord run, String rule) {
+            this.run = run;
+            this.rule = rule;
+        }
+
+        boolean concerns(@Nullable String id) {
+            return !Rules.isUpkeep(run.rule())
+                    && (subject == null || subject.equals(id) || concerned.contains(run.id()));
+        }
+
+        @Override
+        public void begins(Step step) {
+            // A retry asks for its step again.
+            counts = step.index() > counted
+                    && concerns(step.isMail() ? step.request().path("to").asText() : null);
+            counted = Math.max(counted, step.index());
+            if (counts && step.isMail()) {
+                note(rule, "mail", step.title()).mails++;
+            } else if (counts && step.isCall()) {
+                note(rule, "call", step.title()).calls++;
+            }
+        }
+
+        @Override
+        public void assumes() {
+            assumed += counts ? 1 : 0;
+        }
+    }
+
+    private Tally note(String rule, String kind, String what) {
+        if (next.size() < LISTED) {
+            next.add(new ForecastReport.Effect(copy.now(), rule, kind, what));
+        }
+        return days.computeIfAbsent(day(copy.now()), _ -> new TreeMap<>()).computeIfAbsent(rule, _ -> new Tally());
+    }
+
+    static LocalDate day(Instant time) {
+        return LocalDate.ofInstant(time, ZoneOffset.UTC);
+    }
+
+    @Override
+    public void happened(ShardEvent event) {
+        if (event instanceof ShardEvent.EntityWritten(var write)) {
+            wrote(write);
+        } else if (event instanceof ShardEvent.Moved(var run) && run.state().ended()) {
+            ended(run, open.remove(run.id()));
+        }
+    }
+
+    private void wrote(Stored write) {
+        var writer = open.get(write.event().key().run());
+        if (writer != null && writer.concerns(write.id()) && Step.isReported(write.noun())) {
+            var event = write.event();
+            var change = event.kind() == EntityEvent.Kind.UPDATED ? " " + Json.text(event.change()) : "";
+            note(
+                            writer.rule,
+                            "write",
+                            write.noun() + " " + write.id() + " " + event.kind().word() + change)
+                    .add(Objects.requireNonNull(model.noun(write.noun())), write);
+        }
+    }
+
+    private void ended(RunRecord run, @Nullable Follower follower) {
+        var error = run.error();
+        if (follower != null && follower.concerns(null) && run.state() == RunState.FAILED && error != null) {
+            failures.merge(
+                    follower.rule + " " + error.code(),
+                    new ForecastReport.Failure(follower.rule, error.code(), error.detail(), 1),
+                    (first, _) ->
+                            new ForecastReport.Failure(first.rule(), first.code(), first.detail(), first.count() + 1));
+        }
+    }
+
+    @Override
+    public void works(Instant time) {
+        progress.accept("day " + (Duration.between(from, time).toDays() + 1) + " of "
+                + Duration.between(from, until).toDays());
+    }
+
+    private ForecastReport report() {
+        var totals = new TreeMap<String, Tally>();
+        days.values().forEach(day -> day.forEach((rule, tally) -> totals.merge(rule, tally, Tally::plus)));
+        var all =
+                day(from).datesUntil(day(until).plusDays(1)).map(this::reportOf).toList();
+        return new ForecastReport(
+                from, until, subject, all, work(totals), next, List.copyOf(failures.values()), assumed, notes);
+    }
+
+    private ForecastReport.Day reportOf(LocalDate day) {
+        var byRule = days.getOrDefault(day, Map.of());
+        var total = byRule.values().stream().reduce(new Tally(), Tally::plus);
+        return new ForecastReport.Day(day.toString(), total.mails, total.calls, total.writes, total.sums, work(byRule));
+    }
+
+    private static List<ForecastReport.Work> work(Map<String, Tally> byRule) {
+        var work = new ArrayList<ForecastReport.Work>();
+        byRule.forEach((rule, tally) ->
+                work.add(new ForecastReport.Work(rule, tally.mails, tally.calls, tally.writes, tally.sums)));
+        return work;
+    }
+}

@@ -1,0 +1,25 @@
+package kontor.node.whatif;
+
+import java.util.function.Supplier;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Follows one run of a copy through its steps, and knows the answers that production has recorded for them. */
+interface Guide {
+    /** Reports a step before it is carried out. */
+    void begins(Step step);
+
+    /** Returns the record of the current step, if production has one for the same request. */
+    default @Nullable StepRecord recorded() {
+        return null;
+    }
+
+    /** Returns the outcome of the current step, which reads or writes. The action carries it out in the copy. */
+    default Outcome outcome(Supplier<Outcome> action) {
+        return action.get();
+    }
+
+    /** Reports that the current step gets an answer that nobody has given. */
+    void assumes();
+}

@@ -1,0 +1,91 @@
+package kontor.node.whatif;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Pairs the steps of a run in the copy with those of its recorded twin. An edit may add, remove and reorder steps, so indexes do not count. */
+final class Pairing {
+    private final Model model;
+    private final List<StepRecord> unpaired;
+    private final Map<Integer, Pair> pairs = new HashMap<>();
+
+    /** A step of the copy with its recorded one, if there is one, and whether both ask for the same. */
+    record Pair(Step step, @Nullable StepRecord recorded, boolean isSame) {
+        @Nullable
+        Outcome sameOutcome() {
+            return isSame && recorded != null ? recorded.outcome() : null;
+        }
+    }
+
+    Pairing(Model model, List<StepRecord> recorded) {
+        this.model = model;
+        this.unpaired = new ArrayList<>(
+                recorded.stream().filter(step -> isCompared(StepKind.of(step))).toList());
+    }
+
+    /** Whether steps of a kind come from the code. The others are notes of the kernel, and depend on timing. */
+    static boolean isCompared(StepKind kind) {
+        return switch (kind) {
+            case BRANCH, FAILURES, BATCH, ARRIVED, UNDO, UNDOING, UNDONE, DISCARDED -> false;
+            default -> true;
+        };
+    }
+
+    @Nullable
+    Pair at(int index) {
+        return pairs.get(index);
+    }
+
+    /** Pairs a step with the first recorded one that asks for the same, or else with the first that has its target. */
+    Pair pair(Step step) {
+        var same = take(one -> one.hash().equals(step.hash())
+                || (isAlike(Step.of(one), step) && Equivalence.test(one.request(), step.request())));
+        var pair = new Pair(step, same == null ? take(one -> isAlike(Step.of(one), step)) : same, same != null);
+        pairs.put(step.index(), pair);
+        return pair;
+    }
+
+    private @Nullable StepRecord take(Predicate<StepRecord> test) {
+        for (var steps = unpaired.iterator(); steps.hasNext(); ) {
+            var step = steps.next();
+            if (test.test(step)) {
+                steps.remove();
+                return step;
+            }
+        }
+        return null;
+    }
+
+    private boolean isAlike(Step recorded, Step step) {
+        if (recorded.kind() != step.kind()) {
+            return false;
+        }
+        if (step.writes() || step.readsEntity()) {
+            return recorded.row().in(model).equals(step.row());
+        }
+        var verb = step.sends() ? model.verb(recorded.target()) : null;
+        return step.target().equals(verb == null ? recorded.target() : verb.name())
+                && recorded.template().equals(step.template());
+    }
+
+    /** Whether a recorded wait before this step has no partner. */
+    boolean hasSkippedWait(StepRecord before) {
+        return unpaired.stream()
+                .takeWhile(step -> step.index() < before.index())
+                .anyMatch(step -> Step.of(step).waits());
+    }
+
+    /** The recorded steps that have no partner. */
+    List<StepRecord> unpaired() {
+        return unpaired;
+    }
+}

@@ -1,0 +1,19 @@
+package kontor.node.whatif;
+
+/** The reasons why a run or a row cannot be compared with production. */
+enum Reason {
+    RACE("race", "its order among other runs, or chance, has decided its course"),
+    FORGOTTEN("forgotten", "a person's data has been erased from its record"),
+    UNFINISHED("unfinished", "production has not finished it"),
+    OPERATED("operated", "it was cancelled, or an operator has acted on it"),
+    STAYS("stays", "it began before the period, and would stay with its own release"),
+    OUTSIDE("outside", "it makes a call outside a step, which was stopped");
+
+    final String word;
+    final String explanation;
+
+    Reason(String word, String explanation) {
+        this.word = word;
+        this.explanation = explanation;
+    }
+}

@@ -1,0 +1,133 @@
+package kontor.node.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
+import kontor.kernel.release.Inventory;
+import kontor.kernel.release.Past;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.testkit.memory.Origin;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entities of production as they were when a copy begins. Each is read when a run first needs it, so that memory follows the work.
+ */
+final class StartingRows implements Origin {
+    /** After this many different conditions, reading all rows of a noun once is cheaper than asking again. */
+    private static final int MAX_CONDITIONS = 1_000;
+
+    /** An entity is looked for several times before it is created. */
+    private static final int MAX_ABSENT = 1_000;
+
+    private final SequencedSet<Row> absent = new LinkedHashSet<>();
+    private final Past past;
+    private final Model model;
+    private final @Nullable Instant at;
+    private final Function<String, Collection<String>> writtenSince;
+    private final Map<String, Set<JsonNode>> loaded = new HashMap<>();
+    private @Nullable RuntimeException failure;
+
+    /** Reads the entities before a time. Those that were written since may have matched a condition that they do not match today. */
+    StartingRows(Past past, Model model, @Nullable Instant at, Function<String, Collection<String>> writtenSince) {
+        this.past = past;
+        this.model = model;
+        this.at = at;
+        this.writtenSince = writtenSince;
+    }
+
+    /** Returns an entity with the fields that its noun has in the copy. */
+    static EntityState normal(NounModel noun, EntityState entity) {
+        return entity.state() == null
+                ? entity
+                : new EntityState(
+                        entity.version(),
+                        entity.createdAt(),
+                        entity.updatedAt(),
+                        entity.deleted(),
+                        Entities.normal(noun, entity.state()),
+                        entity.hash());
+    }
+
+    private NounModel noun(String name) {
+        return Objects.requireNonNull(model.noun(name));
+    }
+
+    @Override
+    public EntityState entity(String name, String id) {
+        var noun = noun(name);
+        var row = new Row(name, id);
+        if (absent.contains(row)) {
+            return EntityState.NONE;
+        }
+        var entity = read(() -> normal(noun, past.entity(noun.firstName(), id, at)), EntityState.NONE);
+        if (entity.version() == 0 && absent.add(row) && absent.size() > MAX_ABSENT) {
+            absent.removeFirst();
+        }
+        return entity;
+    }
+
+    @Override
+    public void rows(String name, Filter where, Consumer<Store.EntityRow> rows) {
+        var conditions = loaded.computeIfAbsent(name, _ -> new HashSet<>());
+        var all = Filters.json(Filter.EVERY);
+        var condition = conditions.size() < MAX_CONDITIONS ? Filters.json(where) : all;
+        if (conditions.contains(all) || !conditions.add(condition)) {
+            return;
+        }
+        if (conditions.size() == 1) {
+            writtenSince.apply(name).forEach(id -> rows.accept(new Store.EntityRow(id, entity(name, id))));
+        }
+        var noun = noun(name);
+        read(
+                        () -> Inventory.paged(cursor -> past.rows(noun.firstName(), condition, at, cursor))
+                                .toList(),
+                        List.<Store.EntityRow>of())
+                .forEach(row -> rows.accept(new Store.EntityRow(row.id(), normal(noun, row.entity()))));
+    }
+
+    @Override
+    public Optional<String> claimant(Store.Claim claim) {
+        var noun = noun(claim.noun());
+        return read(() -> past.claimant(noun.firstName(), claim.field(), claim.value()), Optional.<String>empty())
+                .filter(owner -> UniqueValues.held(noun, entity(claim.noun(), owner)).stream()
+                        .map(value -> UniqueValues.claim(noun, owner, value, 0))
+                        .anyMatch(held -> held.field().equals(claim.field())
+                                && held.value().equals(claim.value())));
+    }
+
+    // A failure that reached a run would pass for the behaviour of its code.
+    private <T> T read(Supplier<T> reading, T otherwise) {
+        try {
+            return failure == null ? reading.get() : otherwise;
+        } catch (RuntimeException e) {
+            failure = e;
+            return otherwise;
+        }
+    }
+
+    /** Throws the failure of a read, if there was one. */
+    void requireComplete() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+}

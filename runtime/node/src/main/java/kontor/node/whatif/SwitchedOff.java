@@ -1,0 +1,148 @@
+package kontor.node.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.function.Supplier;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.JsonSchema;
+import kontor.kernel.model.SchemaFiller;
+import kontor.kernel.model.Shapes;
+import kontor.kernel.provision.Resources;
+import kontor.kernel.provision.Secrets;
+import kontor.kernel.provision.Settings;
+import kontor.kernel.run.Databases;
+import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.Precedent;
+import kontor.kernel.run.Provisions;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.sdk.spi.Code;
+import kontor.testkit.StandIns;
+import kontor.testkit.virtual.Outside;
+import kontor.testkit.virtual.Witness;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The world around a copy. It has no connector, no data source and no secret, and never executes the body of a step. A call gets
+ * the answer that was recorded for it, or else the default of a rehearsal.
+ */
+final class SwitchedOff implements Outside {
+    private final Copy.Script script;
+    private final InstantSource clock;
+    private final Provisions provisions;
+    private final StandIns standIns = new StandIns();
+
+    SwitchedOff(Copy.Script script, Settings settings, InstantSource clock) {
+        this.script = script;
+        this.clock = clock;
+        this.provisions = new Provisions(settings, Secrets.NONE, new Resources(), Databases.NONE, StandIns.files());
+    }
+
+    @Override
+    public JsonNode call(Witness.Call call) {
+        return standIns.answer(call, clock.instant());
+    }
+
+    @Override
+    public OwnCode.Ending execute(Witness.Call call, OwnCode code) {
+        return code.executeInstead(() -> code.resultType() == Void.class ? null : madeUp(code));
+    }
+
+    private static JsonNode madeUp(OwnCode code) {
+        return SchemaFiller.fill(code.name(), JsonSchema.of(Shapes.of(code.resultType())));
+    }
+
+    @Override
+    public Provisions provisions() {
+        return provisions;
+    }
+
+    @Override
+    public RunRecord named(RunRecord run, Message message) {
+        return script.named(run, message);
+    }
+
+    @Override
+    public Outside of(Ticket ticket) {
+        return new Attempt(script.guide(ticket));
+    }
+
+    private final class Attempt implements Outside, Precedent {
+        private final Guide guide;
+        private @Nullable Step step;
+
+        Attempt(Guide guide) {
+            this.guide = guide;
+        }
+
+        @Override
+        public Precedent precedent() {
+            return this;
+        }
+
+        @Override
+        public void begins(int index, StepKind kind, String target, JsonNode request, String hash) {
+            step = new Step(index, kind, target, request, hash);
+            guide.begins(step);
+        }
+
+        @Override
+        public Instant continued(String run, int index, Instant ended) {
+            return script.continued(run, index, ended);
+        }
+
+        @Override
+        public Outcome outcome(Supplier<Outcome> action) {
+            var current = Objects.requireNonNull(step);
+            return guide.outcome(
+                    switch (current.kind()) {
+                        case EMBED, FORGET -> Outcome::done;
+                        case SEARCH -> this::nothingFound;
+                        default -> action;
+                    });
+        }
+
+        private Outcome nothingFound() {
+            guide.assumes();
+            return new Outcome.Done(Json.list());
+        }
+
+        @Override
+        public JsonNode call(Witness.Call call) throws IOException {
+            var recorded = guide.recorded();
+            if (recorded == null) {
+                if (Objects.requireNonNull(step).isCall()) {
+                    guide.assumes();
+                }
+                return SwitchedOff.this.call(call);
+            }
+            return switch (recorded.outcome()) {
+                case Outcome.Done(var value) -> value;
+                case Outcome.Refused refused -> throw refused.thrown();
+                case null -> throw new IOException("it has not succeeded in production");
+            };
+        }
+
+        @Override
+        public OwnCode.Ending execute(Witness.Call call, OwnCode code) {
+            var recorded = guide.recorded();
+            if (recorded == null) {
+                guide.assumes();
+                return SwitchedOff.this.execute(call, code);
+            }
+            return switch (recorded.outcome()) {
+                case Outcome.Done(var value) -> new OwnCode.Ending.Returned(value);
+                case Outcome.Refused(var error, var reason)
+                when Code.REFUSED_BY_RULE.is(error) -> new OwnCode.Ending.Refused(reason);
+                case null, default ->
+                    new OwnCode.Ending.Failed(Code.STEP_FAILED.id(), code.title() + " has not succeeded in production");
+            };
+        }
+    }
+}

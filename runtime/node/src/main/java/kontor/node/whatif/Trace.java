@@ -1,0 +1,308 @@
+package kontor.node.whatif;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import kontor.kernel.guard.Fence;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.WriteRule;
+import kontor.kernel.shard.EachPage;
+import kontor.node.whatif.BacktestReport.Example;
+import kontor.node.whatif.BacktestReport.Kind;
+import kontor.node.whatif.Pairing.Pair;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leads a run of a backtest along its recorded twin. Wherever the edit has not reached, a step gets the recorded answer, so a run that then takes
+ * another step does so because of its code.
+ */
+final class Trace implements Guide {
+    private final Comparison comparison;
+    private final Findings findings;
+    private final RunRecord run;
+    private final String rule;
+    private final @Nullable OpenRun twin;
+    private final Pairing pairing;
+    private Standing standing;
+    private @Nullable Pair current;
+    private boolean isCounted;
+    private int lastAssumed = -1;
+
+    /** Follows a run that counts for a rule. The steps of its twin are those that it has not taken yet. */
+    Trace(Comparison comparison, RunRecord run, String rule, @Nullable OpenRun twin, Standing standing) {
+        this.comparison = comparison;
+        this.findings = comparison.findings;
+        this.run = run;
+        this.rule = rule;
+        this.twin = twin;
+        this.standing = standing;
+        this.pairing = new Pairing(comparison.model, twin == null ? List.of() : twin.steps());
+        this.isCounted = Rules.isUpkeep(run.rule());
+        if (standing.isAffected()) {
+            findings.reach(run.type());
+        }
+    }
+
+    @Override
+    public void begins(Step step) {
+        var earlier = pairing.at(step.index());
+        if (!Pairing.isCompared(step.kind())) {
+            current = null;
+        } else if (earlier != null && earlier.step().hash().equals(step.hash())) {
+            current = earlier;
+        } else {
+            current = pairing.pair(step);
+            judge(current);
+        }
+    }
+
+    private void judge(Pair pair) {
+        var step = pair.step();
+        var recorded = pair.recorded();
+        if (step.kind() == StepKind.PAYLOADS && recorded == null) {
+            inputDiffers(findings.hasReachedType(run.type()));
+        }
+        if (!pair.isSame()) {
+            deviates(recorded == null ? null : Step.of(recorded), step);
+        }
+        if ((step.waits() && !pair.isSame()) || (recorded != null && pairing.hasSkippedWait(recorded))) {
+            standing = standing.isAffected() ? standing.shifted() : standing;
+        }
+        if (step.writes() || step.sends() || step.startsRows()) {
+            comparison.link(run.id(), rule, step, recorded, caused(pair));
+        }
+    }
+
+    /** Returns the standing of the runs that a step causes. */
+    private Standing caused(Pair pair) {
+        var step = pair.step();
+        var recorded = pair.recorded();
+        if (!pair.isSame() || step.startsRows()) {
+            var isMoved = step.sends()
+                    && recorded != null
+                    && !recorded.request().path("at").equals(step.request().path("at"));
+            var own = findings.hasReached(step) ? standing.affected() : standing;
+            return isMoved && own.isAffected() ? own.shifted() : own;
+        }
+        return findings.hasReached(step) ? standing.passedOn().affected() : standing.passedOn();
+    }
+
+    private void deviates(@Nullable Step was, @Nullable Step wouldBe) {
+        if (isDifference(was == null)) {
+            findings.differs(rule, comparison.now(), was, wouldBe);
+        } else {
+            findings.doubt(
+                    wouldBe == null ? Objects.requireNonNull(was) : wouldBe, Objects.requireNonNull(standing.doubt()));
+        }
+    }
+
+    /** Decides whether the edit explains a deviation. Otherwise the run is counted as not reproduced. */
+    private boolean isDifference(boolean isAdded) {
+        if (standing.doubt() == null && twin != null) {
+            if (isAdded && pairing.unpaired().isEmpty() && isCutShort(twin) && !standing.isShifted()) {
+                standing = standing.doubted(twin.run().state().ended() ? Reason.OPERATED : Reason.UNFINISHED);
+            } else if (!standing.isAffected() && !comparison.isEdited(twin.run())) {
+                standing = standing.doubted(Reason.RACE);
+            }
+        }
+        var doubt = standing.doubt();
+        if (doubt == null) {
+            standing = standing.affected();
+            findings.reach(run.type());
+        } else if (!isCounted) {
+            isCounted = true;
+            findings.notReproduced(rule, doubt, "run " + run.id());
+        }
+        return doubt == null;
+    }
+
+    private static boolean isCutShort(OpenRun twin) {
+        return !twin.run().state().ended() || twin.run().state() == RunState.CANCELLED;
+    }
+
+    private void inputDiffers(boolean isExplained) {
+        standing = isExplained || standing.isAffected() ? standing.affected() : standing.doubted(Reason.RACE);
+    }
+
+    @Override
+    public @Nullable StepRecord recorded() {
+        if (current == null || !current.isSame()) {
+            return null;
+        }
+        // The record does not have the values that the body of a step has used.
+        if (current.step().kind().isOwnCode() && standing.isAffected()) {
+            assumes();
+        }
+        return current.recorded();
+    }
+
+    @Override
+    public void assumes() {
+        if (current != null && current.step().index() != lastAssumed && standing.doubt() == null) {
+            lastAssumed = current.step().index();
+            findings.assumed++;
+        }
+    }
+
+    @Override
+    public Outcome outcome(Supplier<Outcome> action) {
+        var recorded = current == null ? null : current.sameOutcome();
+        if (current != null && recorded == null && current.step().kind() == StepKind.SETTING) {
+            recorded = comparison.setting(current.step().target());
+        }
+        if (current == null || recorded == null) {
+            return action.get();
+        }
+        var step = current.step();
+        var isTimed = step.kind() == StepKind.CLOCK || step.kind() == StepKind.CREATED_AT;
+        if (isTimed ? standing.isShifted() : findings.hasReached(step) || step.kind() == StepKind.PAYLOADS) {
+            var own = action.get();
+            if (!isSame(own, recorded)) {
+                inputDiffers(step.kind() != StepKind.PAYLOADS || findings.hasReachedType(run.type()));
+            }
+            return own;
+        }
+        if (step.writes() && recorded instanceof Outcome.Done && action.get() instanceof Outcome.Refused) {
+            findings.doubt(step, Reason.RACE);
+        }
+        return recorded;
+    }
+
+    private static boolean isSame(Outcome one, Outcome other) {
+        return one instanceof Outcome.Done(var value)
+                ? other instanceof Outcome.Done(var second) && Equivalence.test(value, second)
+                : other instanceof Outcome.Refused refused && refused.code().equals(((Outcome.Refused) one).code());
+    }
+
+    /** Compares the outcome of a step for which the run has waited. */
+    void answered(int index, Outcome outcome) {
+        var pair = pairing.at(index);
+        if (pair == null || pair.recorded() == null) {
+            return;
+        }
+        var step = pair.step();
+        var recorded = pair.recorded().outcome();
+        if (step.startsRows()) {
+            comparison.rowsEnded(run.id(), pair.recorded().index(), rule, caused(pair));
+            standing = findings.hasReachedType(EachPage.TYPE) && step.kind() != StepKind.EACH
+                    ? standing.affected()
+                    : standing;
+        } else if (recorded != null && !isSame(content(step, outcome), content(step, recorded))) {
+            inputDiffers(findings.hasReachedType(step.target()));
+            standing = step.waits() && standing.isAffected() ? standing.shifted() : standing;
+        } else if (recorded == null && step.kind() == StepKind.NEXT && findings.hasReachedType(step.target())) {
+            standing = standing.shifted();
+        }
+    }
+
+    // The id and the stamp of an awaited message are those of the copy.
+    private static Outcome content(Step step, Outcome outcome) {
+        return step.kind() == StepKind.NEXT && outcome instanceof Outcome.Done(var found)
+                ? new Outcome.Done(found.path("data"))
+                : outcome;
+    }
+
+    /** Returns the time at which the twin has continued after a step, as long as the edit has not moved the run. */
+    Instant continued(int index, Instant ended) {
+        var pair = pairing.at(index);
+        var recorded = pair == null || !pair.isSame() || standing.isShifted() ? null : pair.recorded();
+        return recorded == null || recorded.endedAt() == null ? ended : recorded.endedAt();
+    }
+
+    /** Sees the run in a new state. */
+    void moved(RunRecord now) {
+        if (now.error() != null && Fence.hasCaused(now.error().detail())) {
+            standing = standing.doubted(Reason.OUTSIDE);
+            var _ = isDifference(false);
+        }
+        if (now.state() == RunState.CANCELLED && !standing.isAffected()) {
+            standing = standing.doubted(Reason.OPERATED);
+        }
+        if (now.state().ended()) {
+            close();
+            compareEnd(now);
+        }
+    }
+
+    /** Judges the recorded steps that the run has not taken. */
+    void close() {
+        for (var step : pairing.unpaired()) {
+            if (StepKind.PAYLOADS.is(step)) {
+                inputDiffers(findings.hasReachedType(run.type()));
+            }
+            deviates(Step.of(step), null);
+            if (standing.doubt() == null) {
+                comparison.omit(Recording.cause(run.id(), step.index()), rule);
+            }
+        }
+        pairing.unpaired().clear();
+    }
+
+    /** Closes a run that is still open at the end of the period. */
+    void abandon(RunRecord last) {
+        var isFailing =
+                last.state() == RunState.RETRYING && (twin == null || twin.run().state() == RunState.COMPLETED);
+        if (!isFailing && !standing.isAffected()) {
+            standing = standing.doubted(Reason.RACE);
+        }
+        close();
+        if (isFailing && isDifference(false)) {
+            findings.add(rule, Kind.FAILURE, comparison.now(), new Example("run " + run.id(), null, ending(last)));
+        }
+    }
+
+    private void compareEnd(RunRecord now) {
+        var was = twin == null ? null : twin.run();
+        if (twin != null && isCutShort(twin)) {
+            return;
+        }
+        var failed = was != null && was.state() == RunState.FAILED;
+        if (failed != (now.state() == RunState.FAILED)) {
+            if (isDifference(false)) {
+                findings.add(
+                        rule,
+                        Kind.FAILURE,
+                        comparison.now(),
+                        new Example("run " + run.id(), failed ? ending(was) : null, failed ? null : ending(now)));
+            }
+        } else if (was != null
+                && !failed
+                && isAnswerToCaller()
+                && !Equivalence.test(ending(was), ending(now))
+                && isDifference(false)) {
+            findings.add(
+                    rule,
+                    Kind.ANSWER,
+                    comparison.now(),
+                    new Example(run.type() + " " + run.subject(), ending(was), ending(now)));
+        }
+    }
+
+    private boolean isAnswerToCaller() {
+        var verb = comparison.model.verb(run.type());
+        var own = comparison.model.rule(run.rule());
+        return twin != null
+                && Rules.parent(twin.message()) == null
+                && !run.rule().equals(WriteRule.NAME)
+                && verb != null
+                && verb.kind() == VerbModel.Kind.COMMAND
+                && own != null
+                && own.answers();
+    }
+
+    private static JsonNode ending(@Nullable RunRecord run) {
+        return run == null
+                ? Json.of(null)
+                : run.state() == RunState.COMPLETED ? Json.of(run.result()) : Json.of(run.error());
+    }
+}
