@@ -36,6 +36,13 @@
       <version>${project.version}</version>
       <type>pom</type>
       <scope>provided</scope>
+      <!-- By this path the test kit would bring its test frameworks into the node's jar. -->
+      <exclusions>
+        <exclusion>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-testkit</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>kontor</groupId>

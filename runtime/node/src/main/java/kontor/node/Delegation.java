@@ -28,6 +28,9 @@ final class Delegation {
     private static final Set<String> SLF4J =
             Set.of("org/slf4j", "org/slf4j/spi", "org/slf4j/helpers", "org/slf4j/event");
 
+    /** The node's copy serves backtests. It lacks the test frameworks, which a release's own copy finds in its jars. */
+    private static final String TESTKIT = "kontor/testkit/";
+
     private final ClassSources own;
     private final List<String> shared =
             new ArrayList<>(List.of("kontor/", JarLayout.SERVICES + "kontor.", "org/jspecify/annotations/"));
@@ -66,7 +69,7 @@ final class Delegation {
         }
         for (var prefix : shared) {
             if (file.startsWith(prefix)) {
-                return true;
+                return !file.startsWith(TESTKIT);
             }
         }
         return false;

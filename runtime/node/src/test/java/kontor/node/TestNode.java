@@ -60,6 +60,11 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(folder, false, environment, new Businesses(own, all.loader()));
     }
 
+    /** Starts a node with businesses that are loaded. */
+    public static TestNode start(Path folder, Map<String, String> environment, Businesses businesses) {
+        return new TestNode(folder, false, environment, businesses);
+    }
+
     private static Path temporary() {
         try {
             return Files.createTempDirectory("kontor-test");

@@ -144,7 +144,7 @@ final class BacktestCommand extends NodeCommand {
         }
         var release = new Release(
                 candidate.modelFor(production.inventory()), config.provisions().settings(), _ -> Optional.empty());
-        var progress = new Progress(err());
+        var progress = Progress.logged(err());
         var report = new Backtest(production, release, since, until, progress::update)
                 .run(fence, corrections == null ? null : rows::add);
         progress.clear();

@@ -55,7 +55,7 @@ final class ForecastCommand extends NodeCommand {
             throw usage("--days is " + days + "; expected 1 to " + Forecast.MAX_DAYS);
         }
         ReportFiles.requireWritable(html);
-        var progress = new Progress(err());
+        var progress = Progress.logged(err());
         var report = usesStore(folder) ? ofStore(progress) : ofNode(client, progress);
         progress.clear();
         var sections = ForecastView.of(report);

@@ -2,11 +2,12 @@ package kontor.node.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import kontor.examples.vocabulary.Account;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Deployment;
@@ -29,6 +31,7 @@ import kontor.node.change.Sources;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.cli.client.NodePast;
+import kontor.node.libraries.WorkshopExample;
 import kontor.node.release.Candidate;
 import kontor.sdk.Business;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExamplesBacktestTest {
     private static final long SEED = Long.getLong("kontor.seed", 38);
     private static final int LOAD = 40;
+    private static final Path EXAMPLES = Path.of("../../business-examples");
 
     @TempDir
     Path folder;
@@ -58,16 +62,14 @@ class ExamplesBacktestTest {
                 var client = new NodeClient(node.url(), null)) {
             var operator = new Operator(node.url());
             for (var example : List.of("saas", "shop", "marketplace", "patterns", "newsletter", "apifirst")) {
-                story(example, node.url());
+                story(Files.readString(EXAMPLES.resolve(example).resolve("try.sh")), example, node.url());
             }
-            load(operator);
+            load(operator).parallelStream().forEach(message -> operator.call("POST", "/events", message));
             Hire.settle(operator);
             var production = new Production(new NodePast(client), new NodeInventory(client));
             var model = new Candidate(Businesses.of(List.of(classes))).modelFor(production.inventory());
-            // Under the id of the deployed release, no deviation would count as a difference.
-            var other = model.in(new Deployment("other", 0, model.lineage(), Map.of(), Set.of()));
 
-            var report = backtest(production, other);
+            var report = backtest(production, renamed(model));
 
             System.out.println("seed " + SEED + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
             assertThat(report.differences()).isEmpty();
@@ -79,47 +81,138 @@ class ExamplesBacktestTest {
         }
     }
 
+    /** The last two columns adapt the story's expectation to the edit. */
     @ParameterizedTest
     @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
-    @CsvSource({"saas, 99, 109, Invoice, amount", "marketplace, 0.85, 0.70, Payout, amount"})
-    void anEditedPriceGivesTheSumThatASecondNodeWithThatPriceHas(
-            String example, String price, String edited, String noun, String field)
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            saas        | money("99")                | money("109")                              | *99'      | *109'
+            marketplace | money("0.85")              | money("0.70")                             | *8\\.49   | *6\\.99
+            shop        | order.id(), back.amount()) | order.id(), back.amount().subtract(money("2"))) | "succeeded"' '"amount" *: *29 | "succeeded"' '"amount" *: *27
+            patterns    | credits.plus(5)            | credits.plus(7)                           | *5\\b     | *7\\b
+            apifirst    | 1_000, money("0.002")      | 0, money("0.25")                          | *0(\\.0+)? | *0\\.50
+            newsletter  | Math.min(500               | Math.min(400                              | text:0:500 | text:0:400
+            """)
+    void anEditedFigureGivesTheDifferenceThatASecondNodeWithThatFigureHas(
+            String example, String figure, String edited, String expected, String expectedThen)
             throws IOException, InterruptedException {
         var sources = sources(example);
-        var other = sources.edit("money(\"" + price + "\")", "money(\"" + edited + "\")")
-                .jar(folder, Account.class);
-        try (var first = TestNode.start(folder.resolve("first"), Map.of(), sources.jar(folder, Account.class));
-                var second = TestNode.start(folder.resolve("second"), Map.of(), other);
-                var client = new NodeClient(first.url(), null)) {
-            story(example, first.url());
-            story(example, second.url());
-            var all = Businesses.load(List.of(other));
-            var own = all.classes().stream()
-                    .filter(type -> type.getName().startsWith("own."))
-                    .toList();
+        var text = Files.readString(EXAMPLES.resolve(example).resolve("try.sh"));
+        assertThat(text).contains(expected);
+        compare(
+                sources.jar(folder, Account.class),
+                sources.edit(figure, edited).jar(folder, Account.class),
+                node -> play(text, node),
+                node -> play(text.replace(expected, expectedThen), node));
+    }
 
-            var production = new Production(new NodePast(client), new NodeInventory(client));
-            var report = backtest(
-                    production, new Candidate(new Businesses(own, all.loader())).modelFor(production.inventory()));
+    @Test
+    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    void soDoesAnotherTaxInTheWorkshopWhoseStepPrintsAFile() throws IOException, InterruptedException {
+        Story story = node -> {
+            var photo = node.write("POST", "/files?name=photo.json", "{}").get("id");
+            for (var id : List.of("r-1", "r-2")) {
+                node.write(
+                        "POST", "/db/Repair", "{'id':'%s','email':'%<s@example.com','photo':%s}".formatted(id, photo));
+                node.send("Repair.quoted", "{'repair':'" + id + "','price':100}");
+                Hire.happens(node, "Repair.finished", "{'repair':'" + id + "','labour':1200,'parts':39.90}");
+            }
+        };
+        compare(
+                WorkshopExample.jar(folder),
+                WorkshopExample.jar(folder, sources -> sources.edit("\"8.1\"", "\"7.7\"")),
+                story,
+                story);
+    }
 
-            var real = total(second, noun, field).subtract(total(first, noun, field));
-            assertThat(real).isNotZero();
-            assertThat(report.sums())
-                    .filteredOn(sum -> sum.noun().equals(noun) && sum.field().equals(field))
-                    .singleElement()
-                    .satisfies(sum -> assertThat(sum.difference()).isEqualByComparingTo(real));
+    private interface Story {
+        void play(Operator node) throws IOException, InterruptedException;
+    }
+
+    private void play(String story, Operator node) throws IOException, InterruptedException {
+        story(story, "1", node.url());
+        // One at a time, so that both nodes take the same course.
+        for (var message : load(node).subList(0, LOAD / 4)) {
+            Hire.settle(node);
+            node.call("POST", "/events", message);
         }
     }
 
-    private static BigDecimal total(TestNode node, String noun, String field) {
-        var operator = new Operator(node.url());
-        Hire.settle(operator);
-        return Hire.total(operator, noun, field);
+    /** Plays a story on a node with each jar. The backtest of the first with the second jar must find how they differ. */
+    private void compare(Path jar, Path edited, Story story, Story storyThen) throws IOException, InterruptedException {
+        try (var first = TestNode.start(folder.resolve("first"), Map.of(), jar);
+                var second = TestNode.start(folder.resolve("second"), Map.of(), edited);
+                var client = new NodeClient(first.url(), null)) {
+            var was = new Operator(first.url());
+            var wouldBe = new Operator(second.url());
+            story.play(was);
+            storyThen.play(wouldBe);
+            List.of(was, wouldBe).forEach(Hire::settle);
+            var production = new Production(new NodePast(client), new NodeInventory(client));
+            var model = model(edited, production);
+
+            var same = backtest(production, renamed(model(jar, production)));
+            var report = backtest(production, model);
+
+            System.out.println("seed " + SEED + ": " + Json.of(report));
+            assertThat(same.differences()).isEmpty();
+            assertThat(report.differences()).isNotEmpty();
+            assertThat(report.sums().stream().filter(sum -> sum.difference().signum() != 0))
+                    .map(sum -> sum.noun() + "." + sum.field() + " "
+                            + sum.difference().stripTrailingZeros())
+                    .containsExactlyInAnyOrderElementsOf(sums(model, was, wouldBe));
+            assertThat(report.differences().stream().filter(one -> one.kind() == BacktestReport.Kind.MAIL))
+                    .flatMap(BacktestReport.Difference::examples)
+                    .hasSize(mails(was, wouldBe).size());
+        }
+    }
+
+    private static Model model(Path jar, Production production) {
+        var all = Businesses.load(List.of(jar));
+        var own = all.classes().stream()
+                .filter(type -> !type.getName().startsWith("kontor.examples."))
+                .toList();
+        return new Candidate(new Businesses(own, all.loader())).modelFor(production.inventory());
+    }
+
+    // Under the id of the deployed release, no deviation would count as a difference.
+    private static Model renamed(Model model) {
+        return model.in(new Deployment("other", 0, model.lineage(), Map.of(), Set.of()));
+    }
+
+    /** Returns each numeric field whose total differs between two nodes, with the difference. */
+    private static List<String> sums(Model model, Operator was, Operator wouldBe) {
+        var sums = new ArrayList<String>();
+        for (var noun : model.nouns()) {
+            var before = Hire.rows(was, noun.name());
+            var after = Hire.rows(wouldBe, noun.name());
+            for (var field : noun.fields()) {
+                var difference = Hire.total(after, field.name()).subtract(Hire.total(before, field.name()));
+                if (difference.signum() != 0) {
+                    sums.add(noun.name() + "." + field.name() + " " + difference.stripTrailingZeros());
+                }
+            }
+        }
+        return sums;
+    }
+
+    /** Returns the mails that only the second node has. Its generated ids and its times do not count. */
+    private static List<String> mails(Operator was, Operator wouldBe) {
+        var mails = new ArrayList<>(mails(wouldBe));
+        mails(was).forEach(mails::remove);
+        return mails;
+    }
+
+    private static List<String> mails(Operator node) {
+        return Hire.rows(node, "Delivery").stream()
+                .filter(row -> row.get("channel").asText().equals("email"))
+                .map(row -> row.get("to") + " " + row.get("subject") + " " + row.get("body"))
+                .map(mail -> mail.replaceAll("\\b(?=[\\w-]*\\d)[\\w-]{12,}|\\d\\d:\\d\\d\\S*|https?://\\S+", ""))
+                .toList();
     }
 
     /** Returns the sources of an example in another package, so that they do not meet its classes on the class path. */
     private static Sources sources(String example) throws IOException {
-        var main = Path.of("../../business-examples", example, "src/main");
+        var main = EXAMPLES.resolve(example).resolve("src/main");
         var services = "META-INF/services/kontor.sdk.Business";
         var files = new TreeMap<>(Map.of(services, Files.readString(main.resolve("resources/" + services))));
         try (var classes = Files.list(main.resolve("java/kontor/examples/" + example))) {
@@ -137,33 +230,37 @@ class ExamplesBacktestTest {
                 fence -> new Backtest(production, release, Instant.EPOCH, null, _ -> {}).run(fence, null));
     }
 
-    private void story(String example, String url) throws IOException, InterruptedException {
-        var script = Path.of("../../business-examples", example, "try.sh");
-        var output = folder.resolve(example + ".log");
-        var builder = new ProcessBuilder("bash", script.toString())
+    /** Runs the text of a {@code try.sh}, whose ids end in a tag. */
+    private void story(String text, String tag, String url) throws IOException, InterruptedException {
+        var own = Files.createTempDirectory(folder, "story");
+        Files.writeString(
+                folder.resolve("try-lib.sh"), Files.readString(EXAMPLES.resolve("try-lib.sh")) + "tag=$STORY\n");
+        var output = own.resolve("log");
+        var builder = new ProcessBuilder(
+                        "bash", Files.writeString(own.resolve("try.sh"), text).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        builder.environment().put("KONTOR_URL", url);
+        builder.environment().putAll(Map.of("KONTOR_URL", url, "STORY", tag));
         assertThat(builder.start().waitFor()).as(Files.readString(output)).isZero();
     }
 
-    private static void load(Operator operator) {
+    /** Returns requests that repeat a node's messages at random, each type about as often. */
+    private static List<String> load(Operator operator) {
         var random = new Random(SEED);
-        var sent = Inventory.paged(cursor -> {
+        var byType = Inventory.paged(cursor -> {
                     var page = operator.get("/events?limit=1000" + (cursor == null ? "" : "&cursor=" + cursor));
                     return new Store.Page<>(
                             page.get("items").valueStream().toList(),
                             page.get("cursor").textValue());
                 })
                 .filter(message -> message.get("source").asText().equals(Message.EVENTS))
+                .collect(Collectors.groupingBy(
+                        message -> message.get("type").asText(), TreeMap::new, Collectors.toList()));
+        var types = List.copyOf(byType.values());
+        return random.ints(LOAD, 0, types.size())
+                .mapToObj(types::get)
+                .map(some -> (ObjectNode) some.get(random.nextInt(some.size())).deepCopy())
+                .map(message -> Json.text(message.retain("type", "data")).replace("'", "\\u0027"))
                 .toList();
-        random.ints(LOAD, 0, sent.size()).mapToObj(sent::get).toList().parallelStream()
-                .forEach(message -> operator.call(
-                        "POST",
-                        "/events",
-                        Json.text(Json.object()
-                                        .put("type", message.get("type").asText())
-                                        .set("data", message.get("data")))
-                                .replace("'", "\\u0027")));
     }
 }

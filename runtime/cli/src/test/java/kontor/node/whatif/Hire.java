@@ -89,8 +89,10 @@ final class Hire {
     }
 
     static BigDecimal total(Operator node, String noun, String field) {
-        return rows(node, noun).stream()
-                .map(row -> row.get(field).decimalValue())
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        return total(rows(node, noun), field);
+    }
+
+    static BigDecimal total(List<JsonNode> rows, String field) {
+        return rows.stream().map(row -> row.path(field).decimalValue()).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 }

@@ -108,6 +108,18 @@ class JarKindsTest {
     }
 
     @Test
+    void aJarKeepsItsOwnTestKitButNotItsOwnSdk() throws Exception {
+        var kit = Path.of("../compatibility/released/1aa8919/libraries");
+        try (var jars = Files.list(kit)) {
+            var loader = loader(Jars.nested(business, jars.toList()));
+
+            assertThat(loader.loadClass("kontor.testkit.virtual.VirtualNode").getClassLoader())
+                    .isSameAs(loader);
+            assertThat(loader.loadClass("kontor.sdk.Do").getClassLoader()).isNotSameAs(loader);
+        }
+    }
+
+    @Test
     void theClassPathOfAManifestBelongsToTheRelease() throws Exception {
         var library = text("tune", "beside");
         var manifest = "Manifest-Version: 1.0\nClass-Path: gone.jar " + library.getFileName() + "\n";

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import kontor.node.change.Sources;
 
 /** The example that is a project of its own, built as its README says. */
@@ -14,6 +15,11 @@ public final class WorkshopExample {
 
     /** Returns its jar, with PDFBox inside. */
     public static Path jar(Path folder) throws IOException {
+        return jar(folder, sources -> sources);
+    }
+
+    /** Returns its jar after an edit. */
+    public static Path jar(Path folder, UnaryOperator<Sources> edit) throws IOException {
         var files = new TreeMap<String, String>();
         for (var part : new String[] {"java", "resources"}) {
             Jars.read(FOLDER.resolve("src/main").resolve(part))
@@ -24,6 +30,6 @@ public final class WorkshopExample {
                 "org.apache.pdfbox:pdfbox-io:3.0.5",
                 "org.apache.pdfbox:fontbox:3.0.5",
                 "commons-logging:commons-logging:1.3.5");
-        return Jars.nested(new Sources(files).jarUsing(folder, libraries), libraries);
+        return Jars.nested(edit.apply(new Sources(files)).jarUsing(folder, libraries), libraries);
     }
 }

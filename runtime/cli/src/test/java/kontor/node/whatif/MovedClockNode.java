@@ -1,0 +1,156 @@
+package kontor.node.whatif;
+
+import static kontor.kernel.port.Futures.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import kontor.kernel.port.Store;
+import kontor.kernel.run.RunState;
+import kontor.node.Businesses;
+import kontor.node.Patience;
+import kontor.node.TestNode;
+import kontor.node.change.Operator;
+import kontor.pekko.PekkoNode;
+
+/** A real node in a process of its own, whose clock jumps from each of its timers to the next. */
+final class MovedClockNode implements AutoCloseable {
+    /** A schedule that is due only in leap years. Resuming it makes the scheduler look at the clock at once. */
+    private static final String IDLE = "/schedules/Yard.dun/";
+
+    private static final String ANSWER = "answer: ";
+
+    private final Process process;
+    private final Path log;
+    private final Operator operator;
+
+    /** Starts a node with the examples and a yard, at a time. */
+    MovedClockNode(Path folder, Path yard, Instant start) throws IOException {
+        log = folder.resolve("node.log");
+        process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "--add-opens=java.base/java.time=ALL-UNNAMED",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Inside.class.getName(),
+                        folder.toString(),
+                        yard.toString(),
+                        start.toString())
+                .redirectError(log.toFile())
+                .start();
+        operator = new Operator(answer());
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    /** Returns when the node has done all that is due until a time. */
+    void advanceTo(Instant time) throws IOException {
+        process.outputWriter().append(time.toString()).append('\n').flush();
+        answer();
+    }
+
+    private String answer() throws IOException {
+        var line = process.inputReader()
+                .lines()
+                .filter(one -> one.startsWith(ANSWER))
+                .findFirst();
+        assertThat(line).as(Files.readString(log)).isPresent();
+        return line.orElseThrow().substring(ANSWER.length());
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    /** The node's process. It reads times from its input. */
+    static final class Inside {
+        private final Operator operator;
+        private final Store store;
+
+        private Inside(TestNode node) {
+            this.operator = new Operator(node.url());
+            this.store = node.store();
+        }
+
+        public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+            setClock(Instant.parse(arguments[2]));
+            var folder = Path.of(arguments[0]);
+            var conf = Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = 1");
+            var businesses = Businesses.load(List.of(Path.of(arguments[1])));
+            try (var node =
+                    TestNode.start(folder.resolve("data"), Map.of("KONTOR_CONF", conf.toString()), businesses)) {
+                var inside = new Inside(node);
+                IO.println(ANSWER + node.url());
+                for (var line = IO.readln(); line != null; line = IO.readln()) {
+                    inside.advanceTo(Instant.parse(line));
+                    IO.println(ANSWER + line);
+                }
+            } finally {
+                System.out.close();
+            }
+        }
+
+        // The node's clock is a constant, which rounds the time of another clock.
+        private static void setClock(Instant time) throws ReflectiveOperationException {
+            var base = PekkoNode.CLOCK.getClass().getDeclaredField("baseClock");
+            base.setAccessible(true);
+            base.set(
+                    PekkoNode.CLOCK, Clock.offset(Clock.system(ZoneOffset.UTC), Duration.between(Instant.now(), time)));
+        }
+
+        private void advanceTo(Instant end) throws ReflectiveOperationException {
+            for (var next = rest(end); next.isBefore(end); next = rest(end)) {
+                if (next.isAfter(PekkoNode.CLOCK.instant())) {
+                    setClock(next);
+                }
+                operator.write("POST", IDLE + "pause", "");
+                operator.write("POST", IDLE + "resume", "");
+            }
+        }
+
+        /** Waits until the shard has nothing to do, and returns the time of its next timer. */
+        private Instant rest(Instant end) {
+            long began = System.nanoTime();
+            while (true) {
+                var next = next(end);
+                var shard = await(store.shard(0, Instant.EPOCH));
+                if (shard.pending().isEmpty()
+                        && shard.outbox().isEmpty()
+                        && shard.active().stream().noneMatch(one -> one.run().state() == RunState.RUNNING)
+                        && next.isAfter(PekkoNode.CLOCK.instant())
+                        && next.equals(next(end))) {
+                    return next;
+                }
+                assertThat(Duration.ofNanos(System.nanoTime() - began))
+                        .as("the time to rest before %s", next)
+                        .isLessThan(Patience.USUAL);
+                LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+            }
+        }
+
+        private Instant next(Instant end) {
+            var ticks = operator.get("/schedules")
+                    .get("items")
+                    .valueStream()
+                    .filter(one -> one.hasNonNull("next") && !one.path("paused").asBoolean())
+                    .map(one -> Instant.parse(one.get("next").asText()));
+            var timers = await(store.due(0, Instant.EPOCH, end)).stream().map(Store.Due::at);
+            return Stream.concat(ticks, timers).min(Comparator.naturalOrder()).orElse(end);
+        }
+    }
+}
