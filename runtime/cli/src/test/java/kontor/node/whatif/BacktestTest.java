@@ -294,6 +294,23 @@ class BacktestTest {
     }
 
     @Test
+    void aCorrectionThatFollowsAMadeUpAnswerIsKeptApart() throws IOException {
+        var jar = yard.edit(
+                        "$.Bill.paid.to(true))",
+                        "$.Bill.note.to(api.sql(\"books\").transaction(\"t\", String.class, _ -> { post(); return \"\"; })))")
+                .jar(folder);
+        long posted = Files.size(ledger);
+
+        backtest(jar, "--corrections", folder.resolve("notes.csv").toString());
+
+        assertThat(folder.resolve("notes.csv")).isEmptyFile();
+        assertThat(Files.readAllLines(folder.resolve("notes.assumed.csv")))
+                .hasSize(2)
+                .startsWith("id,paid,note");
+        assertThat(ledger).hasSize(posted);
+    }
+
+    @Test
     void aForgottenPersonIsReportedAsThat() throws IOException, InterruptedException {
         var club = Sources.of("club", "Club")
                 .type(

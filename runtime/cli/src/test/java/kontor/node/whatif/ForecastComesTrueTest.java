@@ -30,7 +30,7 @@ class ForecastComesTrueTest {
     private static final Instant START = Instant.parse("2030-01-14T10:17:00Z");
     private static final String INTEREST = """
             final Rule interest = every("0 0 * * 5", () -> each($.Client, where($.Client.owed.above(money("2"))), client -> {
-                db.update($.Client, client.id(), $.Client.owed.plus(cents(client.owed().multiply(money("0.01")))));
+                db.update($.Client, client.id(), $.Client.owed.plus(client.owed().movePointLeft(2).setScale(2, RoundingMode.DOWN)));
                 sleep(hours(30));
                 send($.Email.send, Mail.text(client.id() + "@example.com", "Interest", "Please pay"));
             }));""";

@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values all its fields as they would be; null if it would not exist
  * @param fields the fields that differ
- * @param isTouched whether somebody has changed it manually since it first differed, or anything has after the period
  */
 public record Correction(
-        NounModel noun, String id, @Nullable ObjectNode values, List<String> fields, boolean isTouched) {}
+        NounModel noun, String id, @Nullable ObjectNode values, List<String> fields, Caveat caveat) {
+    /** The reasons to look twice before a row is imported. */
+    public enum Caveat {
+        NONE,
+        /** Somebody has changed it manually since it first differed, or anything has after the period. */
+        CHANGED,
+        /** A run has written it after an answer that was made up. */
+        ASSUMED
+    }
+}

@@ -28,6 +28,7 @@ final class Findings {
     private final Set<String> nouns = new HashSet<>();
     private final Set<String> types = new HashSet<>();
     private final Map<Row, Reason> doubtful = new HashMap<>();
+    private final Set<Row> madeUp = new HashSet<>();
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<LocalDate, Long> days = new TreeMap<>();
     private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
@@ -119,6 +120,15 @@ final class Findings {
     @Nullable
     Reason doubtAbout(Row row) {
         return doubtful.get(row);
+    }
+
+    /** Notes that the values of a write may come from an answer that nobody has given. */
+    void madeUp(Step write) {
+        madeUp.add(write.row().in(model));
+    }
+
+    boolean isMadeUp(Row row) {
+        return madeUp.contains(row);
     }
 
     void notReproduced(String rule, Reason reason, String example) {

@@ -92,11 +92,7 @@ final class RowComparison {
                     ? List.<String>of()
                     : after.propertyStream().map(Map.Entry::getKey).toList();
             corrections.accept(new Correction(
-                    noun,
-                    row.id(),
-                    after == null ? null : wouldBe.state(),
-                    names,
-                    isTouched(noun, row.id(), reach.at())));
+                    noun, row.id(), after == null ? null : wouldBe.state(), names, caveat(noun, row, reach.at())));
         }
     }
 
@@ -130,6 +126,13 @@ final class RowComparison {
                 .map(Shape.FieldShape::name)
                 .findFirst()
                 .orElse(null);
+    }
+
+    private Correction.Caveat caveat(NounModel noun, Row row, Instant reached) {
+        if (findings.isMadeUp(row)) {
+            return Correction.Caveat.ASSUMED;
+        }
+        return isTouched(noun, row.id(), reached) ? Correction.Caveat.CHANGED : Correction.Caveat.NONE;
     }
 
     private boolean isTouched(NounModel noun, String id, Instant reached) {

@@ -36,6 +36,7 @@ final class Trace implements Guide {
     private Standing standing;
     private @Nullable Pair current;
     private boolean isCounted;
+    private boolean hasMadeUpAnswer;
     private int lastAssumed = -1;
 
     /** Follows a run that counts for a rule. The steps of its twin are those that it has not taken yet. */
@@ -74,6 +75,9 @@ final class Trace implements Guide {
         }
         if (!pair.isSame()) {
             deviates(recorded == null ? null : Step.of(recorded), step);
+            if (hasMadeUpAnswer && step.writes()) {
+                findings.madeUp(step);
+            }
         }
         if ((step.waits() && !pair.isSame()) || (recorded != null && pairing.hasSkippedWait(recorded))) {
             standing = standing.isAffected() ? standing.shifted() : standing;
@@ -141,13 +145,18 @@ final class Trace implements Guide {
         }
         // The record does not have the values that the body of a step has used.
         if (current.step().kind().isOwnCode() && standing.isAffected()) {
-            assumes();
+            countAssumption();
         }
         return current.recorded();
     }
 
     @Override
     public void assumes() {
+        hasMadeUpAnswer = true;
+        countAssumption();
+    }
+
+    private void countAssumption() {
         if (current != null && current.step().index() != lastAssumed && standing.doubt() == null) {
             lastAssumed = current.step().index();
             findings.assumed++;

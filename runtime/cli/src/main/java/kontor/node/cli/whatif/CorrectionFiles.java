@@ -24,7 +24,7 @@ import kontor.node.whatif.Correction;
 
 /**
  * Writes the rows that a backtest would correct, for {@code kontor import}. An import takes one noun, so the noun with most rows gets the file, and each
- * other one a file beside it. Rows that somebody has changed since are kept apart.
+ * other one a file beside it. Rows with a caveat are kept apart.
  */
 public final class CorrectionFiles {
     private CorrectionFiles() {}
@@ -45,13 +45,14 @@ public final class CorrectionFiles {
             var target = place == 0 ? file : beside(file, noun.name());
             var existing = own.stream()
                     .filter(row -> row.values() != null)
-                    .collect(Collectors.partitioningBy(Correction::isTouched));
-            write(target, existing.getOrDefault(false, List.of()), "", lines);
-            write(
-                    beside(target, "changed"),
-                    existing.getOrDefault(true, List.of()),
-                    " that others have changed since",
-                    lines);
+                    .collect(Collectors.groupingBy(Correction::caveat, TreeMap::new, Collectors.toList()));
+            existing.forEach((caveat, some) -> {
+                switch (caveat) {
+                    case NONE -> write(target, some, "", lines);
+                    case CHANGED -> write(beside(target, "changed"), some, " that others have changed since", lines);
+                    case ASSUMED -> write(beside(target, "assumed"), some, " with values that may be made up", lines);
+                }
+            });
             var surplus = own.stream()
                     .filter(row -> row.values() == null)
                     .map(Correction::id)
@@ -74,9 +75,6 @@ public final class CorrectionFiles {
     }
 
     private static void write(Path file, List<Correction> rows, String remark, List<String> lines) {
-        if (rows.isEmpty()) {
-            return;
-        }
         var noun = rows.getFirst().noun();
         var fields = new HashSet<>(Set.of("id"));
         rows.forEach(row -> fields.addAll(row.fields()));
