@@ -76,8 +76,10 @@ final class BacktestBench {
         var jar = code.jar(folder).toString();
         var most = new AtomicLong();
         try (var watch = Executors.newSingleThreadScheduledExecutor()) {
+            // A look at the heap collects all of it, which would take most of the time if it were frequent.
+            int seconds = Math.max(5, messages / 5_000);
             var _ = watch.scheduleWithFixedDelay(
-                    () -> most.accumulateAndGet(liveHeap(), Math::max), 0, 5, TimeUnit.SECONDS);
+                    () -> most.accumulateAndGet(liveHeap(), Math::max), 0, seconds, TimeUnit.SECONDS);
             long began = System.nanoTime();
             var used = processorTime();
             var printed = kontor(

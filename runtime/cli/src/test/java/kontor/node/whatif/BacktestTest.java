@@ -68,7 +68,7 @@ class BacktestTest {
 
     /** Returns a time in the middle of the story. */
     private static Instant story(Operator node) {
-        System.out.println("seed " + SEED);
+        System.err.println("seed " + SEED);
         var random = new Random(SEED);
         var booked = node.send("Rental.booked", "{'id':'early'}");
         node.awaitState(booked, "sleeping");

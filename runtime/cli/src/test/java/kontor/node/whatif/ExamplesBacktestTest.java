@@ -71,7 +71,7 @@ class ExamplesBacktestTest {
 
             var report = backtest(production, renamed(model));
 
-            System.out.println("seed " + SEED + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
+            System.err.println("seed " + SEED + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
             assertThat(report.differences()).isEmpty();
             assertThat(report.runs()).isGreaterThan(500);
             assertThat(report.notReproduced().stream()
@@ -153,7 +153,7 @@ class ExamplesBacktestTest {
             var same = backtest(production, renamed(model(jar, production)));
             var report = backtest(production, model);
 
-            System.out.println("seed " + SEED + ": " + Json.of(report));
+            System.err.println("seed " + SEED + ": " + Json.of(report));
             assertThat(same.differences()).isEmpty();
             assertThat(report.differences()).isNotEmpty();
             assertThat(report.sums().stream().filter(sum -> sum.difference().signum() != 0))

@@ -54,7 +54,7 @@ class ForecastComesTrueTest {
 
             var past = new NodePast(client);
             var promised = promised(forecast);
-            System.out.println("seed " + SEED + ": " + forecast.rules());
+            System.err.println("seed " + SEED + ": " + forecast.rules());
             assertThat(promised).hasSizeGreaterThan(30).isEqualTo(happened(operator, past, forecast.from()));
             var sums = new TreeMap<String, BigDecimal>();
             forecast.rules()

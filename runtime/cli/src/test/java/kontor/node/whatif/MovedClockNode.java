@@ -100,8 +100,6 @@ final class MovedClockNode implements AutoCloseable {
                     inside.advanceTo(Instant.parse(line));
                     IO.println(ANSWER + line);
                 }
-            } finally {
-                System.out.close();
             }
         }
 
