@@ -3,7 +3,6 @@ package kontor.node;
 import kontor.node.cli.Commands;
 import kontor.node.cli.GarbledArguments;
 import kontor.node.cli.RunCommand;
-import kontor.node.cli.StartUpCache;
 import kontor.node.cli.UnsafeWarning;
 import kontor.node.cli.Version;
 import org.slf4j.bridge.SLF4JBridgeHandler;
@@ -49,7 +48,6 @@ public final class Main {
         // The JVM reads this when the first virtual thread starts. It is set here for users who run the jar without the
         // launcher's flags.
         System.getProperties().putIfAbsent("jdk.trackAllThreads", "false");
-        StartUpCache.discardUnlessTrained();
         GarbledArguments.exitIfAny(args);
         UnsafeWarning.silence();
         SLF4JBridgeHandler.removeHandlersForRootLogger();

@@ -59,6 +59,9 @@ public final class RunCommand implements Callable<Integer> {
                     + " other nodes of a cluster.")
     private boolean paused;
 
+    @Option(names = "--training", hidden = true, description = "Answer a few requests and stop, for kontor aot.")
+    private boolean training;
+
     @Override
     public Integer call() throws Exception {
         var config = config();
@@ -73,7 +76,6 @@ public final class RunCommand implements Callable<Integer> {
                         () -> {
                             stop.countDown();
                             await(stopped);
-                            StartUpCache.announce();
                         },
                         "stop"));
         try (var node = paused ? KontorNode.startPaused(config, businesses) : KontorNode.start(config, businesses)) {
@@ -81,8 +83,12 @@ public final class RunCommand implements Callable<Integer> {
                 lost.set(why);
                 stop.countDown();
             });
-            StartUpCache.trained();
+            if (training) {
+                StartUpCache.exercise(node.url(), businesses.declares("Customer.signup"));
+                return 0;
+            }
             printBanner(node, businesses);
+            StartUpCache.writeIfMissing();
             stop.await();
         } finally {
             stopped.countDown();

@@ -47,19 +47,14 @@ class ArchiveIT {
     }
 
     @Test
-    void oneCommandRunsTheExamplesAndTheSecondStartUsesTheCacheThatTheFirstStopWrote() throws Exception {
+    void oneCommandRunsTheExamples() throws Exception {
         var command = List.of(home.resolve("bin/kontor").toString(), "run");
-        var first = start(command, Map.of());
+        var node = start(command, Map.of());
         for (var story : stories()) {
             assertThat(run(List.of(story.toString()), Map.of("KONTOR_URL", "http://127.0.0.1:" + port)))
                     .contains("All as expected");
         }
-        assertThat(arguments(first)).contains("-XX:AOTCacheOutput=" + home.resolve("cache"));
-        assertThat(stop(first)).doesNotContain("WARNING").endsWith("the next start takes half the time\n");
-
-        var second = start(command, Map.of());
-        assertThat(arguments(second)).contains("-XX:AOTCache=" + home.resolve("cache"));
-        assertThat(stop(second)).doesNotContain("WARNING", "start-up cache");
+        assertThat(stop(node)).doesNotContain("WARNING");
     }
 
     @Test
@@ -71,7 +66,9 @@ class ArchiveIT {
                 .contains("KON-1033")
                 .doesNotContain("start-up cache");
         assertThat(refused.waitFor()).isEqualTo(1);
-        assertThat(home.resolve("cache")).isEmptyDirectory();
+        try (var files = Files.walk(home.resolve("cache"))) {
+            assertThat(files.filter(Files::isRegularFile)).isEmpty();
+        }
     }
 
     @Test
@@ -93,7 +90,7 @@ class ArchiveIT {
                         "/nonexistent",
                         "KONTOR_JAVA_OPTS",
                         "-Djava.io.tmpdir=/proc -Xmx512m -XX:TieredStopAtLevel=1"));
-        assertThat(arguments(node)).contains("-XX:AOTCacheOutput=" + data.resolve("cache"));
+        assertThat(arguments(node)).contains("-Dkontor.start-up-cache=" + data.resolve("cache"));
         assertThat(stop(node)).doesNotContain("WARNING", "Permission denied", "Read-only");
         assertThat(data.resolve("kontor.db")).isNotEmptyFile();
     }
