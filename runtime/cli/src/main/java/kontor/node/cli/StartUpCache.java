@@ -85,7 +85,8 @@ public final class StartUpCache {
     static void exercise(String url, boolean hasSignup) {
         try (var client = new NodeClient(url, null)) {
             if (hasSignup) {
-                client.post(ApiPath.of("events"), Json.parse(SIGNUP), Map.of("Prefer", "wait=30"), Duration.ofSeconds(30));
+                client.post(
+                        ApiPath.of("events"), Json.parse(SIGNUP), Map.of("Prefer", "wait=30"), Duration.ofSeconds(30));
             }
             client.get(ApiPath.of("runs"));
             client.get(ApiPath.of("db"));

@@ -128,7 +128,10 @@ class StartUpCacheIT {
 
     private static void freeze(List<ProcessHandle> processes) throws Exception {
         for (var one : processes) {
-            assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(one.pid())).start().waitFor()).isZero();
+            assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(one.pid()))
+                            .start()
+                            .waitFor())
+                    .isZero();
         }
     }
 
@@ -150,7 +153,11 @@ class StartUpCacheIT {
     /** The JVM's argument with a prefix, once the launcher has started it. */
     private static String flag(ProcessHandle process, String prefix) throws Exception {
         await(() -> arguments(process).contains("-jar"));
-        return arguments(process).lines().filter(one -> one.startsWith(prefix)).findFirst().orElseThrow();
+        return arguments(process)
+                .lines()
+                .filter(one -> one.startsWith(prefix))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String arguments(ProcessHandle process) {
@@ -168,7 +175,9 @@ class StartUpCacheIT {
     private static void await(Callable<Boolean> condition) throws Exception {
         long until = System.nanoTime() + Patience.LONG.toNanos();
         while (!condition.call()) {
-            assertThat(System.nanoTime() - until).as("nanoseconds beyond the limit").isNegative();
+            assertThat(System.nanoTime() - until)
+                    .as("nanoseconds beyond the limit")
+                    .isNegative();
             LockSupport.parkNanos(POLL_NANOS);
         }
     }

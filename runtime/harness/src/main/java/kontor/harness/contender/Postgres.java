@@ -16,22 +16,27 @@ import kontor.harness.report.Sample;
 import kontor.harness.system.Child;
 import kontor.testkit.FreePorts;
 
-/** The peer without a framework: one handwritten transaction for each request, on a PostgreSQL server of its own. */
+/**
+ * A peer that is a program on a PostgreSQL server of its own: {@code postgres}, with one handwritten transaction for each
+ * request, or {@code dbos}, with workflows. Both have the same routes.
+ */
 public final class Postgres implements Contender {
+    private final String name;
     private final PeerProgram project;
     private final PostgresProcess server;
     private final Child program;
     private final Http http = Http.local(FreePorts.one());
 
     /** Builds the program if necessary; fails if PostgreSQL is not installed. */
-    public static void prepare(Sources sources, Consumer<String> progress) {
+    public static void prepare(Sources sources, String name, Consumer<String> progress) {
         PostgresProcess.binaries();
-        new PeerProgram(sources.peer("postgres")).build(progress);
+        new PeerProgram(sources.peer(name)).build(progress);
     }
 
     /** Creates a database in a folder, and starts server and program. */
-    public Postgres(Sources sources, Path folder) {
-        project = new PeerProgram(sources.peer("postgres"));
+    public Postgres(Sources sources, String name, Path folder) {
+        this.name = name;
+        project = new PeerProgram(sources.peer(name));
         server = new PostgresProcess(folder);
         program = project.start(
                 folder, List.of(http.address().getPort(), server.port), Map.of("PGPASSWORD", server.password));
@@ -40,12 +45,12 @@ public final class Postgres implements Contender {
 
     @Override
     public String name() {
-        return "postgres";
+        return name;
     }
 
     @Override
     public String settings() {
-        return http.text("/settings") + ", " + project.settings("javalin", "HikariCP", "postgresql");
+        return http.text("/settings") + ", " + project.settings("transact", "javalin", "HikariCP", "postgresql");
     }
 
     @Override
@@ -72,7 +77,7 @@ public final class Postgres implements Contender {
 
     @Override
     public double storedBytes() {
-        return (double) server.storedBytes("public");
+        return (double) server.storedBytes("public", "dbos");
     }
 
     private long count(String what) {

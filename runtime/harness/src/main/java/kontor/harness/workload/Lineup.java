@@ -63,11 +63,14 @@ final class Lineup implements AutoCloseable {
     /** Starts the peers that were asked for. */
     void peers() {
         if (session.options.peers.contains(Options.Peer.POSTGRES)) {
-            add(new Postgres(session.sources, folder("postgres")));
+            add(new Postgres(session.sources, "postgres", folder("postgres")));
         }
         if (session.options.peers.contains(Options.Peer.RESTATE)) {
             add(new Restate(session.sources, folder("restate"), false));
             add(new Restate(session.sources, folder("restate-tuned"), true));
+        }
+        if (session.options.peers.contains(Options.Peer.DBOS)) {
+            add(new Postgres(session.sources, "dbos", folder("dbos")));
         }
     }
 

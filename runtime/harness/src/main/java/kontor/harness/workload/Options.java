@@ -22,7 +22,8 @@ public final class Options {
 
     enum Peer {
         POSTGRES,
-        RESTATE
+        RESTATE,
+        DBOS
     }
 
     enum Store {
@@ -53,7 +54,7 @@ public final class Options {
             names = "--peer",
             split = ",",
             paramLabel = "PEER",
-            description = "postgres, restate (as it comes and tuned)")
+            description = "postgres, restate (as it comes and tuned), dbos")
     List<Peer> peers = List.of();
 
     @Option(

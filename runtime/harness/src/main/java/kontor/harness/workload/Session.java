@@ -32,7 +32,10 @@ public final class Session implements AutoCloseable {
         this.options = options;
         this.report = report;
         if (options.peers.contains(Options.Peer.POSTGRES)) {
-            Postgres.prepare(sources, report::progress);
+            Postgres.prepare(sources, "postgres", report::progress);
+        }
+        if (options.peers.contains(Options.Peer.DBOS)) {
+            Postgres.prepare(sources, "dbos", report::progress);
         }
         if (options.peers.contains(Options.Peer.RESTATE)) {
             Restate.prepare(sources, report::progress);

@@ -1,0 +1,71 @@
+package kontor.peer.dbos;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.dbos.transact.DBOS;
+import dev.dbos.transact.config.DBOSConfig;
+import io.javalin.Javalin;
+import java.sql.SQLException;
+import java.util.Map;
+import javax.sql.DataSource;
+
+/** Javalin on virtual threads, DBOS and PostgreSQL. Arguments: the program's port, and the database's. */
+public final class Main {
+    private static final int CONNECTIONS = 10;
+    private static final String USER = "bench";
+    private static final Map<String, String> COUNTS = Map.of(
+            "usage", "select coalesce(sum(usage), 0) from account",
+            "accounts", "select count(*) from account",
+            "due", "select count(*) from dbos.workflow_status where status = 'PENDING'");
+    private static final String COMMITS = "select 'commits ' || pg_snapshot_xmax(pg_current_snapshot())";
+    private static final String SETTINGS =
+            "select 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1) || ', default settings'";
+
+    private Main() {}
+
+    public static void main(String[] arguments) throws SQLException {
+        var url = "jdbc:postgresql://127.0.0.1:" + arguments[1] + "/postgres";
+        var password = System.getenv("PGPASSWORD");
+        var pool = pool(url, password);
+        var dbos = new DBOS(DBOSConfig.defaults("peer")
+                .withDatabaseUrl(url)
+                .withDbUser(USER)
+                .withDbPassword(password)
+                .withAppVersion("1"));
+        var accounts = AccountWorkflows.register(dbos, pool);
+        dbos.launch();
+        Javalin.create(javalin -> {
+                    javalin.useVirtualThreads = true;
+                    javalin.showJavalinBanner = false;
+                })
+                .post("/track/{id}", call -> call.result(Long.toString(accounts.track(call.pathParam("id"), 1))))
+                .post("/signup/{id}", call -> {
+                    var id = call.pathParam("id");
+                    accounts.signup(id, id + "@example.com", "pro");
+                })
+                .get("/count/{what}", call -> call.result(ask(pool, COUNTS.get(call.pathParam("what")))))
+                .get("/metrics", call -> call.result(ask(pool, COMMITS)))
+                .get(
+                        "/settings",
+                        call -> call.result(ask(pool, SETTINGS) + ", pool of " + CONNECTIONS + " beside DBOS's"))
+                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+
+    private static DataSource pool(String url, String password) {
+        var config = new HikariConfig();
+        config.setJdbcUrl(url);
+        config.setUsername(USER);
+        config.setPassword(password);
+        config.setMaximumPoolSize(CONNECTIONS);
+        return new HikariDataSource(config);
+    }
+
+    private static String ask(DataSource pool, String sql) throws SQLException {
+        try (var connection = pool.getConnection();
+                var statement = connection.createStatement();
+                var row = statement.executeQuery(sql)) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+}
