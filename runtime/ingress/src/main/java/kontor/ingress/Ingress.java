@@ -151,6 +151,11 @@ public final class Ingress implements AutoCloseable {
         this.server = WebServers.create(settings, watchdog, handler);
     }
 
+    /** Loads the server's classes on another thread, so that a later start is faster. */
+    public static void prepare() {
+        Thread.ofPlatform().daemon().name("kontor-http-classes").start(WebServers::loadClasses);
+    }
+
     /** Serves another release. Connections and streams stay open. */
     public void serve(Deployed next) {
         handler.route(routers.apply(next));

@@ -32,6 +32,7 @@ import kontor.node.release.Deployments;
 import kontor.node.restore.RevokedApiKeys;
 import kontor.node.restore.StoredPause;
 import kontor.node.webhook.NodeWebhooks;
+import kontor.pekko.EarlySystem;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -40,6 +41,7 @@ import kontor.store.journal.StoreExtension;
 import kontor.store.journal.StoreSecret;
 import kontor.store.personal.PersonalStore;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,15 +102,21 @@ public final class KontorNode implements AutoCloseable {
             throws InterruptedException {
         Carriers.watch();
         var spans = OtlpSpans.open(config.tracing());
+        // A node of a cluster opens its port only when it is ready to join.
+        var early = config.cluster() == null ? PekkoNode.early(config.node()) : null;
         try {
-            return start(config, businesses, paused, spans);
+            return start(config, businesses, paused, spans, early);
         } catch (RuntimeException | InterruptedException e) {
+            if (early != null) {
+                early.abandon();
+            }
             spans.close();
             throw e;
         }
     }
 
-    private static KontorNode start(NodeConfig config, Businesses businesses, boolean paused, Spans spans)
+    private static KontorNode start(
+            NodeConfig config, Businesses businesses, boolean paused, Spans spans, @Nullable EarlySystem early)
             throws InterruptedException {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
@@ -121,6 +129,7 @@ public final class KontorNode implements AutoCloseable {
             var embedder = new MiniLm();
             var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var pekko = PekkoNode.start(
+                    early,
                     deployments.live(),
                     parts.files().watching(store, deployments.live()::get),
                     connectors(config, deployments, embedder, parts, signatures),

@@ -129,11 +129,31 @@ public final class PekkoNode implements AutoCloseable {
             Meters meters,
             NodePause pause,
             Consumer<ActorSystem<?>> install) {
+        return start(null, model, store, connectors, settings, cluster, meters, pause, install);
+    }
+
+    /** Begins to start the actor system of a single node. */
+    public static EarlySystem early(NodeSettings settings) {
+        return new EarlySystem(() -> system(ActorSystemSetup.empty(), settings, null));
+    }
+
+    /** Starts a node on the actor system that {@link #early} has begun; without one, on a new one. */
+    public static PekkoNode start(
+            @Nullable EarlySystem early,
+            LiveModel model,
+            Store store,
+            Collection<? extends Connector> connectors,
+            NodeSettings settings,
+            @Nullable ClusterSettings cluster,
+            Meters meters,
+            NodePause pause,
+            Consumer<ActorSystem<?>> install) {
         if (settings.clustered() != (cluster != null)) {
             throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
         }
         var seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
-        ActorSystem<Void> system = system(model, settings, cluster, seat);
+        var setup = seat == null ? ActorSystemSetup.create(model) : ActorSystemSetup.create(model, seat);
+        ActorSystem<Void> system = early == null ? system(setup, settings, cluster) : early.await();
         try {
             install.accept(system);
             var membership = new Membership(system, cluster);
@@ -153,10 +173,10 @@ public final class PekkoNode implements AutoCloseable {
     }
 
     private static ActorSystem<Void> system(
-            LiveModel model, NodeSettings settings, @Nullable ClusterSettings cluster, @Nullable RosterSeat seat) {
-        var setup = ActorSystemSetup.create(BootstrapSetup.create(SystemConfig.of(settings, cluster)), model);
+            ActorSystemSetup setup, NodeSettings settings, @Nullable ClusterSettings cluster) {
+        var bootstrap = BootstrapSetup.create(SystemConfig.of(settings, cluster));
         try {
-            return ActorSystem.create(Behaviors.empty(), SYSTEM, seat == null ? setup : setup.and(seat));
+            return ActorSystem.create(Behaviors.empty(), SYSTEM, setup.and(bootstrap));
         } catch (RemoteTransportException e) {
             var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
             throw new KontorException(

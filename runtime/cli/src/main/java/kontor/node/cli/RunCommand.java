@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import kontor.ingress.Ingress;
 import kontor.node.Businesses;
 import kontor.node.KontorNode;
 import kontor.node.Logs;
@@ -64,6 +65,7 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        Ingress.prepare();
         var config = config();
         Logs.use(config.log());
         config.report().remarks().forEach(LOG::warn);

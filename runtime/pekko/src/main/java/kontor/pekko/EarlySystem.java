@@ -1,0 +1,33 @@
+package kontor.pekko;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The actor system of a single node, which starts on another thread while the node reads its businesses and opens its store.
+ * It can do without them, because it exchanges no messages with other nodes. Internal.
+ */
+public final class EarlySystem {
+    private final CompletableFuture<ActorSystem<Void>> system;
+
+    EarlySystem(Supplier<ActorSystem<Void>> creation) {
+        system = CompletableFuture.supplyAsync(
+                creation, task -> Thread.ofPlatform().name("kontor-start").start(task));
+    }
+
+    /** Waits until it has started, and fails as its start has. */
+    ActorSystem<Void> await() {
+        try {
+            return system.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Ends it once it has started, for a node whose start has failed. */
+    public void abandon() {
+        var _ = system.thenAccept(ActorSystem::terminate);
+    }
+}
