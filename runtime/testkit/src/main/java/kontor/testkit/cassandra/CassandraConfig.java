@@ -31,7 +31,7 @@ final class CassandraConfig {
               - class_name: org.apache.cassandra.locator.SimpleSeedProvider
                 parameters:
                   - seeds: "127.0.0.1:SEED"
-            listen_address: 127.0.0.1
+            listen_address: LISTEN
             storage_port: STORAGE
             rpc_address: 127.0.0.1
             native_transport_port: PORT
@@ -127,6 +127,7 @@ final class CassandraConfig {
         var yaml = YAML.replace("FOLDER", folder.toString())
                 .replace("TOKEN", Long.toString(place.token()))
                 .replace("SEED", Integer.toString(place.seedPort()))
+                .replace("LISTEN", place.storageHost())
                 .replace("STORAGE", Integer.toString(place.storagePort()))
                 .replace("PORT", Integer.toString(place.port()));
         return guard == null
@@ -137,7 +138,7 @@ final class CassandraConfig {
     /** Returns the further options of a server that takes the place of a dead one. */
     static List<String> replacing(CassandraServer.Place dead) {
         return List.of(
-                "-Dcassandra.replace_address_first_boot=127.0.0.1:" + dead.storagePort(),
+                "-Dcassandra.replace_address_first_boot=" + dead.storageHost() + ":" + dead.storagePort(),
                 "-Dcassandra.config.allow_system_properties=true",
                 "-Dcassandra.settings.auto_bootstrap=true",
                 // It must have heard of all other servers before it fetches data. The defaults take minutes.

@@ -40,6 +40,8 @@ public final class CassandraServer implements AutoCloseable {
     public static final String DATACENTER = "datacenter1";
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(180);
+    private static final String HOST = "127.0.0.1";
+    private static final String SUCCESSORS_HOST = "127.0.0.2";
     private static final long PAUSE_MILLIS = 50;
     // The shell kills the server as soon as the other end of the shell's input is closed.
     private static final String WATCHED = """
@@ -56,8 +58,8 @@ public final class CassandraServer implements AutoCloseable {
     private @Nullable ProcessHandle server;
     private int jmxPort;
 
-    /** A server's ports, for clients and for other servers; the port of its ring's first server; its token and datacenter. */
-    record Place(int port, int storagePort, int seedPort, long token, String datacenter) {}
+    /** A server's port for clients; its host and port for other servers; the port of its ring's first server; its token and datacenter. */
+    record Place(int port, String storageHost, int storagePort, int seedPort, long token, String datacenter) {}
 
     /**
      * Access control: clients connect with TLS and log in, initially as {@code cassandra} with the password
@@ -86,7 +88,7 @@ public final class CassandraServer implements AutoCloseable {
         private static CassandraServer begin() {
             int running = Integer.getInteger("kontor.cassandra.port", 0);
             if (running > 0) {
-                return new CassandraServer(Path.of(""), new Place(running, 0, 0, 0, DATACENTER), null);
+                return new CassandraServer(Path.of(""), new Place(running, HOST, 0, 0, 0, DATACENTER), null);
             }
             try {
                 var folder = Files.createTempDirectory("kontor-cassandra");
@@ -122,7 +124,7 @@ public final class CassandraServer implements AutoCloseable {
             var own = count == 1 ? folder : folder.resolve("cassandra-" + i);
             // Each server has an equal share of the tokens.
             long token = i * (Long.MAX_VALUE / count * 2);
-            var place = new Place(FreePorts.one(), i == 0 ? seed : FreePorts.one(), seed, token, datacenters.get(i));
+            var place = new Place(FreePorts.one(), HOST, i == 0 ? seed : FreePorts.one(), seed, token, datacenters.get(i));
             ring.add(new CassandraServer(own, place, guard));
         }
         return ring;
@@ -164,12 +166,13 @@ public final class CassandraServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server with an empty folder in place of this one, which must be dead and not the first of
+     * Starts a server with another address and an empty folder in place of this one, which must be dead and not the first of
      * its ring. Returns it when it has fetched its data from the others.
      */
     public CassandraServer replace(Path empty) {
-        // With other ports on the same host, it would read its own announcement as that of a rival, and stop.
-        var successor = new CassandraServer(empty, place, guard);
+        // Cassandra names the dead server by its host alone, and gossip ignores a successor at the very same address.
+        var next = new Place(FreePorts.one(), SUCCESSORS_HOST, place.storagePort(), place.seedPort(), place.token(), place.datacenter());
+        var successor = new CassandraServer(empty, next, guard);
         successor.start(CassandraConfig.replacing(place));
         return successor;
     }
