@@ -40,6 +40,7 @@ public final class Yard implements AutoCloseable {
 
     private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private final HttpServer server;
+    private volatile Runnable onRequest = () -> {};
 
     public Yard() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -56,14 +57,20 @@ public final class Yard implements AutoCloseable {
                 """.formatted(server.getAddress().getPort());
     }
 
-    List<JsonNode> requests() {
+    public List<JsonNode> requests() {
         return requests;
+    }
+
+    /** Sets an action for each request, which comes before its answer. */
+    public void onRequest(Runnable action) {
+        onRequest = action;
     }
 
     private void complete(HttpExchange exchange) throws IOException {
         try (exchange) {
             var request = Json.parse(exchange.getRequestBody().readAllBytes());
             requests.add(request);
+            onRequest.run();
             var message = Json.object().put("role", "assistant");
             switch (request.get("messages").findValues("tool_calls").size()) {
                 case 0 ->
