@@ -124,7 +124,8 @@ public final class CassandraServer implements AutoCloseable {
             var own = count == 1 ? folder : folder.resolve("cassandra-" + i);
             // Each server has an equal share of the tokens.
             long token = i * (Long.MAX_VALUE / count * 2);
-            var place = new Place(FreePorts.one(), HOST, i == 0 ? seed : FreePorts.one(), seed, token, datacenters.get(i));
+            var place =
+                    new Place(FreePorts.one(), HOST, i == 0 ? seed : FreePorts.one(), seed, token, datacenters.get(i));
             ring.add(new CassandraServer(own, place, guard));
         }
         return ring;
@@ -171,7 +172,13 @@ public final class CassandraServer implements AutoCloseable {
      */
     public CassandraServer replace(Path empty) {
         // Cassandra names the dead server by its host alone, and gossip ignores a successor at the very same address.
-        var next = new Place(FreePorts.one(), SUCCESSORS_HOST, place.storagePort(), place.seedPort(), place.token(), place.datacenter());
+        var next = new Place(
+                FreePorts.one(),
+                SUCCESSORS_HOST,
+                place.storagePort(),
+                place.seedPort(),
+                place.token(),
+                place.datacenter());
         var successor = new CassandraServer(empty, next, guard);
         successor.start(CassandraConfig.replacing(place));
         return successor;
