@@ -40,20 +40,20 @@ public final class HistoryReader {
     public List<String> check(Collection<Sent> sent, String era, Instant from) {
         var until = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         var end = System.nanoTime() + TIMEOUT.toNanos();
-        var faults = List.of("not looked at yet");
-        do {
-            if (isQuiet() || System.nanoTime() > end) {
-                faults = HistoryChecker.check(
+        while (true) {
+            var isLastLook = System.nanoTime() > end;
+            if (isLastLook || isQuiet()) {
+                var faults = HistoryChecker.check(
                         sent,
                         read(sent, era, from),
                         from.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1),
                         until);
+                if (isLastLook || faults.isEmpty()) {
+                    return faults;
+                }
             }
-            if (!faults.isEmpty()) {
-                LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
-            }
-        } while (!faults.isEmpty() && System.nanoTime() < end);
-        return faults;
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
+        }
     }
 
     private boolean isQuiet() {

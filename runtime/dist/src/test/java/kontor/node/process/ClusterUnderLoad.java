@@ -161,7 +161,7 @@ abstract class ClusterUnderLoad {
         pass(CALM);
         load.stop();
         all.addAll(load.sent());
-        assertThat(reader.check(all, "", ready)).as(cluster.logs()).isEmpty();
+        expectNone(reader.check(all, "", ready));
     }
 
     void load(String era) {
@@ -187,9 +187,13 @@ abstract class ClusterUnderLoad {
         say("%s: %d entries; %s; sent again %s"
                 .formatted(load.era(), load.sent().size(), load.rates().table(from, to), load.again()));
         assertThat(load.surprises()).as(cluster.logs()).isEmpty();
-        var faults = reader.check(load.sent(), load.era(), load.began());
-        assertThat(faults).as(cluster.logs()).isEmpty();
+        expectNone(reader.check(load.sent(), load.era(), load.began()));
         all.addAll(load.sent());
+    }
+
+    // The faults come first, because a report may cut the long logs short.
+    private void expectNone(List<String> faults) throws IOException {
+        assertThat(faults).as("%s%s", faults, cluster.logs()).isEmpty();
     }
 
     void await(String what, BooleanSupplier condition) throws IOException {

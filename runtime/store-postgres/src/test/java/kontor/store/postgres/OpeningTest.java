@@ -51,7 +51,7 @@ final class OpeningTest {
         var stores = await(Parallel.all(List.of(1, 2, 3), _ -> Database.async(() -> Schemas.open(settings, THING))));
         stores.forEach(PostgresStore::close);
 
-        assertThat(Schemas.query(settings, "SELECT format FROM {schema}.store")).containsExactly("1");
+        assertThat(Schemas.query(settings, "SELECT format FROM {schema}.store")).containsExactly("2");
         assertThat(Schemas.query(settings, "SELECT name FROM {schema}.noun")).containsExactly("Thing");
     }
 
@@ -127,8 +127,8 @@ final class OpeningTest {
         PostgresStore.open(settings, List.of(), 2, Meters.NONE).close();
         assertRefused(settings, "KON-3002", "made with 2 shards");
 
-        Schemas.query(settings, "UPDATE {schema}.store SET format = 2");
+        Schemas.query(settings, "UPDATE {schema}.store SET format = 3");
 
-        assertRefused(settings, "KON-3003", "format 2");
+        assertRefused(settings, "KON-3003", "format 3");
     }
 }
