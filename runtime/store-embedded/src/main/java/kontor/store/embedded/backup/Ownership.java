@@ -97,20 +97,21 @@ final class Ownership {
     }
 
     private boolean isAlive(Head last) throws InterruptedException {
-        var name = Catalog.headName(last.timeline().number());
         long silent = Math.clamp(now() - last.written(), 0, SILENCE);
         long deadline = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(SILENCE - silent);
         while (System.nanoTime() - deadline < 0) {
-            if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS)) {
-                return true;
-            }
-            if (catalog.intact(name)
-                    .filter(head -> head.writer().number() >= last.writer().number() && !head.equals(last))
-                    .isPresent()) {
+            if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS) || hasMovedOn(last)) {
                 return true;
             }
         }
-        return false;
+        // The head may look old only because this thread has stood still since it read it.
+        return hasMovedOn(last);
+    }
+
+    private boolean hasMovedOn(Head last) {
+        return catalog.intact(Catalog.headName(last.timeline().number()))
+                .filter(head -> head.writer().number() >= last.writer().number() && !head.equals(last))
+                .isPresent();
     }
 
     private Head newTimeline(Head.Writer writer, @Nullable Head last, boolean isRestored) {
