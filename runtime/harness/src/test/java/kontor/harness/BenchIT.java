@@ -60,6 +60,15 @@ class BenchIT {
     }
 
     @Test
+    void gateServesEachCallOnceAndFiveAtATime(@TempDir Path folder) {
+        var command =
+                Command.run("gate", "--size=50", "--warm-up=0", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out()).contains("the partner's time", "50 of 50 calls served exactly once");
+    }
+
+    @Test
     void restoreVerifiesAllRowsOfBothBackups(@TempDir Path folder) {
         var command = Command.run("restore", "--size=100", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
 

@@ -29,4 +29,13 @@ public record Counter(String id, long usage) {
      */
     @Verb(value = "work", reply = String.class)
     public record Work(String id, int steps, int updates) {}
+
+    /**
+     * Calls a partner.
+     *
+     * @param id the counter
+     * @param url the partner's address
+     */
+    @Verb("report")
+    public record Report(String id, String url) {}
 }

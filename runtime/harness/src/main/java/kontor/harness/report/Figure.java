@@ -10,6 +10,7 @@ public enum Figure {
     P999("p999Millis", "p99.9 ms"),
     CALL("callMicros", "µs a call"),
     SECONDS("seconds", "took s"),
+    PARTNER("timesPartner", "× the partner's time"),
     FAILED("failed", "failed"),
     CPU("cpuMicros", "CPU µs"),
     NODE_CPU("nodeCpuMicros", "in nodes"),

@@ -35,7 +35,13 @@ final class Lineup implements AutoCloseable {
 
     /** Starts a node on the data in a folder, with the benchmarks' businesses. */
     Kontor kontorIn(Build build, Path folder) {
-        return node(build, List.of(session.sources.benchJar()), folder);
+        return kontorIn(build, folder, Map.of());
+    }
+
+    /** The same with variables in its environment. */
+    Kontor kontorIn(Build build, Path folder, Map<String, String> environment) {
+        var node = new Node(build, List.of(session.sources.benchJar()), Folders.create(folder), environment);
+        return add(Kontor.of(build, List.of(node), null));
     }
 
     /** Starts a node on an empty store that is backed up in a folder. */
@@ -46,9 +52,7 @@ final class Lineup implements AutoCloseable {
     /** Starts a node on the data in a folder, with a backup in another. */
     Kontor backedUpIn(Build build, Path folder, Path place) {
         var named = new Build("with backup", build.origin(), build.home(), build.flags(), build.cached());
-        var environment = Map.of("KONTOR_BACKUP_TO", place.toString());
-        return add(Kontor.of(
-                named, List.of(new Node(named, List.of(session.sources.benchJar()), folder, environment)), null));
+        return kontorIn(named, folder, Map.of("KONTOR_BACKUP_TO", place.toString()));
     }
 
     Kontor node(Build build, List<Path> businesses, Path folder) {

@@ -67,7 +67,7 @@ public final class Options {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "rounds for each contender: 3; of sleep-1m, each-1m and import: 1; of soak: 60")
+            description = "rounds for each contender: 3; of sleep-1m, each-1m, import and gate: 1; of soak: 60")
     @Nullable
     Integer rounds;
 
@@ -101,7 +101,8 @@ public final class Options {
             names = "--size",
             paramLabel = "N",
             converter = Count.class,
-            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of import, search and growth: 100k")
+            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of import, search and growth: 100k;"
+                    + " of gate: 10k")
     @Nullable
     Long size;
 

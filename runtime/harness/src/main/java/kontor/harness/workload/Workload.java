@@ -15,6 +15,7 @@ public enum Workload {
     STEP(Requests::step),
     SLEEP_1M(Sleepers::run),
     WAKE(Waiters::run),
+    GATE(Burst::run),
     EACH_1M(Sweep::run),
     IMPORT(Imports::run),
     QUERY(Readings::query),
