@@ -5,6 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import okhttp3.Call;
 import okhttp3.Connection;
 import okhttp3.EventListener;
@@ -24,7 +26,9 @@ public final class Connections {
 
     /** Returns the builder, set up in this way. */
     public static OkHttpClient.Builder careful(OkHttpClient.Builder builder) {
-        return builder.eventListenerFactory(_ -> new IdleCheck()).addInterceptor(Connections::once);
+        return builder.socketFactory(new ChannelSockets())
+                .eventListenerFactory(_ -> new IdleCheck())
+                .addInterceptor(Connections::once);
     }
 
     private static Response once(Interceptor.Chain chain) throws IOException {
@@ -63,18 +67,36 @@ public final class Connections {
         // Whatever comes before a request is the end of the stream, or a farewell such as 408.
         private static boolean isSilent(Socket socket) {
             try {
-                int timeout = socket.getSoTimeout();
-                socket.setSoTimeout(1);
-                try {
-                    var _ = socket.getInputStream().read();
-                    return false;
-                } finally {
-                    socket.setSoTimeout(timeout);
-                }
-            } catch (SocketTimeoutException _) {
-                return true;
+                // OkHttp makes the sockets to a SOCKS proxy itself, without a channel.
+                var channel = socket.getChannel();
+                return channel == null
+                        ? staysSilent(socket)
+                        : socket.getInputStream().available() == 0 && hasNoInput(channel);
             } catch (IOException _) {
                 return false;
+            }
+        }
+
+        private static boolean hasNoInput(SocketChannel channel) throws IOException {
+            channel.configureBlocking(false);
+            try {
+                return channel.read(ByteBuffer.allocate(1)) == 0;
+            } finally {
+                channel.configureBlocking(true);
+            }
+        }
+
+        // The shortest timeout delays every call by more than a millisecond.
+        private static boolean staysSilent(Socket socket) throws IOException {
+            int timeout = socket.getSoTimeout();
+            socket.setSoTimeout(1);
+            try {
+                var _ = socket.getInputStream().read();
+                return false;
+            } catch (SocketTimeoutException _) {
+                return true;
+            } finally {
+                socket.setSoTimeout(timeout);
             }
         }
 
