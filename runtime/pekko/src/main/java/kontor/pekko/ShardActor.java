@@ -302,6 +302,7 @@ final class ShardActor {
             case Effect.Timer(var due) -> scheduler.tell(due);
             case Effect.TickTimer _, Effect.GateTimer _ -> scheduler.tell(effect);
             case Effect.Load(var run) -> load(run);
+            case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
             case Effect.Search(var wait) -> MessageMatcher.search(node, wait);
@@ -331,8 +332,10 @@ final class ShardActor {
         }
     }
 
+    // An envelope that overtakes another when the route changes, or reaches an actor that stops, is sent again.
     private void route(int to, ShardCommand command) {
-        node.region().tell(new Routed.Command(to, command));
+        var local = node.localShards().of(to);
+        (local.isDone() ? local.resultNow().actor() : node.region()).tell(new Routed.Command(to, command));
     }
 
     private ShardQueries queries() {

@@ -39,7 +39,7 @@ final class AdmittedRuns {
             var run = toExecute.removeFirst();
             if (executing.size() < WINDOW) {
                 executing.add(run);
-                reads.request(run, out);
+                reads.requestToExecute(run, out);
             } else {
                 reads.answered(run);
             }

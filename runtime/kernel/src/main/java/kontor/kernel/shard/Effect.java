@@ -39,6 +39,9 @@ public sealed interface Effect {
     /** Forget a run's thread. */
     record Abandon(String run, long token) implements Inside {}
 
+    /** Like {@link Load}, for a run of which the store has every change already. */
+    record LoadNow(String run) implements Inside {}
+
     /** Answer the caller that submitted messages. */
     record Submitted(Object waiter, List<Result> results) implements Effect {}
 

@@ -4,11 +4,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The decisions of a shard in one batch: events to be made durable, then effects. */
 public final class Out {
@@ -20,6 +22,9 @@ public final class Out {
     private final boolean split;
     private final Urgency urgency = new Urgency();
     private long bytes;
+
+    /** The events before these decisions that are not durable yet; null if they are unknown. */
+    private @Nullable List<ShardEvent> underWay;
     /** None of the effects before this index stays inside the shard. */
     private int sorted;
 
@@ -69,6 +74,34 @@ public final class Out {
 
     Urgency urgency() {
         return urgency;
+    }
+
+    /** Notes the events that are on their way to the store. All decisions before them are durable. */
+    void follow(List<ShardEvent> writing) {
+        underWay = writing;
+    }
+
+    /** Whether the store may lack a change of this run. */
+    boolean mayChange(String run) {
+        return underWay == null
+                || !earlier.isEmpty()
+                || Stream.concat(underWay.stream(), events.stream()).anyMatch(event -> changes(event, run));
+    }
+
+    // An event that is not listed may change any run.
+    private static boolean changes(ShardEvent event, String run) {
+        return switch (event) {
+            case ShardEvent.FlowMoved _,
+                    ShardEvent.Taken _,
+                    ShardEvent.Posted _,
+                    ShardEvent.Delivered _,
+                    ShardEvent.EntityWritten _ -> false;
+            case ShardEvent.Accepted accepted ->
+                accepted.runs().stream().anyMatch(one -> one.id().equals(run));
+            case ShardEvent.Moved moved -> moved.run().id().equals(run);
+            case ShardEvent.Stepped stepped -> stepped.run().equals(run);
+            default -> true;
+        };
     }
 
     /** Moves the effects that stay inside the shard, in their order. */

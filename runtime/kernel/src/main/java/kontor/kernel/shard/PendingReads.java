@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,7 @@ final class PendingReads {
     private final Backlog backlog;
     private final Map<String, Read> reads = new HashMap<>();
     private final Set<String> failed = new LinkedHashSet<>();
+    private final Set<String> starting = new HashSet<>();
 
     private static final class Read {
         long revision;
@@ -30,6 +32,25 @@ final class PendingReads {
         if (reads.putIfAbsent(run, new Read()) == null) {
             out.effect(new Effect.Load(run));
         }
+    }
+
+    /**
+     * Reads a run that is about to execute. If the store has all its changes, the read waits for no record, and the
+     * decisions so far can share the record of the run's first step.
+     */
+    void requestToExecute(String run, Out out) {
+        if (reads.containsKey(run) || out.mayChange(run)) {
+            request(run, out);
+        } else {
+            reads.put(run, new Read());
+            starting.add(run);
+            out.effect(new Effect.LoadNow(run));
+        }
+    }
+
+    /** Whether a run will execute as soon as a read under way is done. */
+    boolean anyStarting() {
+        return !starting.isEmpty();
     }
 
     /** Notes that a run has changed, which makes a read under way stale. */
@@ -53,6 +74,7 @@ final class PendingReads {
 
     /** Returns whether a finished read shows the run's current state. A stale read is repeated. */
     boolean isCurrent(String run, Out out) {
+        starting.remove(run);
         var read = reads.get(run);
         if (read == null) {
             return false;
@@ -67,6 +89,7 @@ final class PendingReads {
     }
 
     void failed(String run) {
+        starting.remove(run);
         failed.add(run);
     }
 

@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
@@ -73,6 +74,7 @@ public final class ShardDriver {
         this.epoch = epoch;
         this.machine = machine;
         this.host = host;
+        decided.follow(List.of());
         machine.recover(snapshot, now, decided);
     }
 
@@ -156,7 +158,7 @@ public final class ShardDriver {
      * @return whether decisions were held back; the host must then call {@link #flush} within a few milliseconds
      */
     public boolean proceed() {
-        if (!machine.hasExecutingRuns()
+        if (!machine.hasActiveRuns()
                 || decided.fullRecords() > 0
                 || decided.events().size() >= FLUSH_EVENTS) {
             decided.urgency().now();
@@ -193,6 +195,7 @@ public final class ShardDriver {
             machine.addDeferred(decisions);
             var record = new ShardRecord(shard, ++sequence, epoch, decisions.events(), decisions.bytes());
             phase = new Phase.Writing(record, decisions, null);
+            decided.follow(record.events());
             host.write(record);
         }
     }
@@ -223,6 +226,7 @@ public final class ShardDriver {
     public void written() {
         if (phase instanceof Phase.Writing writing) {
             phase = new Phase.Idle();
+            decided.follow(List.of());
             release(writing.decisions());
             advance();
         }

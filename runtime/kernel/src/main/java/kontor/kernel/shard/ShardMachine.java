@@ -357,8 +357,9 @@ public final class ShardMachine {
         addDeferred(out);
     }
 
-    boolean hasExecutingRuns() {
-        return runs.executing() > 0;
+    /** Whether a run executes, or is about to. */
+    boolean hasActiveRuns() {
+        return runs.executing() > 0 || reads.anyStarting();
     }
 
     /** How many runs are in memory. */

@@ -382,15 +382,19 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.Timer(var due) -> timer(due);
             case Effect.TickTimer tick -> setAlarm(new ShardCommand.TickDue(tick.rule()), tick.at());
             case Effect.GateTimer(var at) -> setAlarm(new ShardCommand.GatesDue(), at);
-            case Effect.Load(var run) ->
-                query(() -> context.chance.readFails()
-                        ? CompletableFuture.completedStage(new ShardCommand.NotLoaded(run, false))
-                        : queries.load(run));
+            case Effect.Load(var run) -> load(run);
+            case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> query(() -> queries.page(page));
             case Effect.FindTick find -> query(() -> queries.tick(find));
             case Effect.Search(var waiting) -> task(() -> node.waits().search(waiting));
             case Effect.Announce(var message) -> task(() -> node.waits().announce(message));
         }
+    }
+
+    private void load(String run) {
+        query(() -> context.chance.readFails()
+                ? CompletableFuture.completedStage(new ShardCommand.NotLoaded(run, false))
+                : queries.load(run));
     }
 
     /** Sets a timer, unless it is beyond the horizon and will be read from the store later. */
