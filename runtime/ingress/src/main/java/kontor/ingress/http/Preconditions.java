@@ -48,7 +48,7 @@ public final class Preconditions {
     /** Returns the reply, or 304 without a body if it is to a read and the caller already has this version. */
     public static Reply conditionalGet(Call call, Reply reply) {
         var given = call.header(HeaderNames.IF_NONE_MATCH);
-        var tag = reply.header(HeaderNames.ETAG);
+        var tag = given == null ? null : reply.header(HeaderNames.ETAG);
         var reads = call.method().equals("GET") || call.method().equals("HEAD");
         if (!reads || reply.status() != 200 || given == null || tag == null) {
             return reply;

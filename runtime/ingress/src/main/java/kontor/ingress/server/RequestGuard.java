@@ -92,7 +92,7 @@ public final class RequestGuard {
     // A proxy on this machine forwards remote requests, often with this machine's own name in the Host header.
     private static void refuseForwarded(Headers headers) {
         for (var header : headers) {
-            var name = header.name().toLowerCase(Locale.ROOT);
+            var name = header.headerName().lowerCase();
             if (PROXY_HEADERS.contains(name) || name.startsWith(FORWARDED)) {
                 throw new KontorException(
                         Code.NOT_LOCAL,

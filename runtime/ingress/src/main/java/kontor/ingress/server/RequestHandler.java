@@ -4,6 +4,7 @@ import io.helidon.common.buffers.DataReader;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
+import io.helidon.http.Headers;
 import io.helidon.http.Status;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.Filter;
@@ -261,7 +262,7 @@ public final class RequestHandler implements Filter {
                 && (!activeRequests.open()
                         || reply.status() == TOO_LARGE
                         || body.broken
-                        || request.headers().containsToken(HeaderValues.CONNECTION_CLOSE));
+                        || asksToClose(request.headers()));
         var http10 = reply.content() instanceof Reply.Content.Streamed ? ClientConnection.http10Writer() : null;
         if (http10 != null && !headOnly) {
             writeStreamed(Http10.begin(http10, reply), ((Reply.Content.Streamed) reply.content()).writer());
@@ -282,6 +283,11 @@ public final class RequestHandler implements Filter {
             body.drain();
             throw new CloseConnectionException("the response has Connection: close");
         }
+    }
+
+    // Helidon builds a stream to look for a token, even in a header that is absent.
+    private static boolean asksToClose(Headers headers) {
+        return headers.contains(HeaderNames.CONNECTION) && headers.containsToken(HeaderValues.CONNECTION_CLOSE);
     }
 
     private void writeBuffered(byte[] bytes, boolean headOnly, RoutingResponse response) {

@@ -38,19 +38,24 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
             case Decision.Happens(var event, var after) -> {
                 clock.observe(time);
                 var all = Triggers.caused(model, request.noun(), request.id(), state, event, after, request.depth());
-                var caused = (request.command() instanceof EntityCommand.WithoutRules
-                                ? Triggers.withoutRules(all)
-                                : all)
-                        .stream()
-                                .map(one ->
-                                        new Stored.Caused(one.message().acceptedAt(clock.stamp(now)), one.pending()))
-                                .toList();
+                var caused = stamped(
+                        request.command() instanceof EntityCommand.WithoutRules ? Triggers.withoutRules(all) : all,
+                        now);
                 yield withinLimits(
                         new Stored(request.noun().name(), request.id(), shard, epoch, event, state, after, caused));
             }
             case Decision.Unchanged(var same, var version) -> new Plan.Answer(new EntityAnswer.Done(same, version));
             case Decision.Refused refused -> new Plan.Answer(refused(refused));
         };
+    }
+
+    private List<Stored.Caused> stamped(List<Stored.Caused> caused, Instant now) {
+        if (caused.isEmpty()) {
+            return List.of();
+        }
+        return caused.stream()
+                .map(one -> new Stored.Caused(one.message().acceptedAt(clock.stamp(now)), one.pending()))
+                .toList();
     }
 
     private static Plan withinLimits(Stored stored) {

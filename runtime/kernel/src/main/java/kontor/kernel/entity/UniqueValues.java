@@ -78,7 +78,9 @@ public final class UniqueValues {
     }
 
     private static List<Value> without(List<Value> values, List<Value> others) {
-        return values.stream().filter(value -> !others.contains(value)).toList();
+        return values.isEmpty()
+                ? List.of()
+                : values.stream().filter(value -> !others.contains(value)).toList();
     }
 
     /**

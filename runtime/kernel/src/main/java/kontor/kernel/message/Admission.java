@@ -6,6 +6,7 @@ import java.time.Instant;
 import kontor.kernel.Limits;
 import kontor.kernel.Names;
 import kontor.kernel.model.Fit;
+import kontor.kernel.model.HalfCharacters;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
@@ -142,7 +143,8 @@ public final class Admission {
      */
     public static void checkId(String id, String pointer) {
         var bytes = id.getBytes(StandardCharsets.UTF_8).length;
-        if (id.isEmpty() || bytes > MAX_ID || id.codePoints().anyMatch(Admission::isNotAllowed)) {
+        // An unpaired surrogate has no UTF-8 encoding: every one would become the same question mark.
+        if (id.isEmpty() || bytes > MAX_ID || hasControlCharacter(id) || HalfCharacters.in(id)) {
             throw Refusal.at(
                     Code.INVALID_ID,
                     pointer,
@@ -151,9 +153,13 @@ public final class Admission {
         }
     }
 
-    // An unpaired surrogate has no UTF-8 encoding: every one would become the same question mark.
-    private static boolean isNotAllowed(int character) {
-        return Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE;
+    private static boolean hasControlCharacter(String id) {
+        for (int i = 0; i < id.length(); i++) {
+            if (Character.isISOControl(id.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the size of a text in UTF-8, or 0 if it certainly does not exceed {@link #MAX_DATA}. */

@@ -5,6 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Deterministic ids and hashes. Each is a function of the thing that it names, so every replay produces the same ones.
@@ -13,11 +16,8 @@ public final class Ids {
     private static final char[] ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz".toCharArray();
     private static final int TIME_DIGITS = 9;
     private static final int HASH_DIGITS = 14;
-    /**
-     * Only ever cloned: each run has a new thread, and a provider look-up for each would cost more than the run's
-     * hashes.
-     */
-    private static final MessageDigest SHA256 = sha256();
+    /** The digests that are not in use. A new one is larger than most inputs, and each run has a new thread. */
+    private static final Queue<MessageDigest> IDLE = new ConcurrentLinkedQueue<>();
 
     private Ids() {}
 
@@ -31,13 +31,14 @@ public final class Ids {
 
     /** Returns the SHA-256 of the parts, each terminated by a zero byte so that no two lists collide. */
     public static byte[] digest(String... parts) {
-        try {
-            var digest = (MessageDigest) SHA256.clone();
-            var text = parts.length == 0 ? "" : String.join("\0", parts) + "\0";
-            return digest.digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (CloneNotSupportedException e) {
-            throw new IllegalStateException(e);
+        var digest = Objects.requireNonNullElseGet(IDLE.poll(), Ids::sha256);
+        for (var part : parts) {
+            digest.update(String.valueOf(part).getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) 0);
         }
+        var hash = digest.digest();
+        IDLE.add(digest);
+        return hash;
     }
 
     /** Returns a hash of 32 hexadecimal digits. */

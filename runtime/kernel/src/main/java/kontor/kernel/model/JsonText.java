@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -40,7 +38,10 @@ final class JsonText {
     private JsonText() {}
 
     static String of(JsonMapper mapper, JsonNode node) {
-        var text = new StringBuilder(128);
+        if (isLong(node)) {
+            return Long.toString(node.longValue());
+        }
+        var text = new StringBuilder(64);
         write(mapper, node, text, 0);
         return text.toString();
     }
@@ -52,7 +53,7 @@ final class JsonText {
             writeMembers(mapper, object, text, depth + 1);
         } else if (node instanceof ArrayNode list && depth < MAX_DEPTH) {
             writeElements(mapper, list, text, depth + 1);
-        } else if (node instanceof IntNode || node instanceof LongNode) {
+        } else if (isLong(node)) {
             text.append(node.longValue());
         } else if (node instanceof NullNode || node instanceof BooleanNode || node.isBigInteger()) {
             text.append(node.asText());
@@ -61,6 +62,11 @@ final class JsonText {
         } else {
             text.append(generated(mapper, node));
         }
+    }
+
+    /** Whether a value is a whole number of at most 64 bits. Sums are kept as BigInteger, whose own text is costly. */
+    static boolean isLong(JsonNode node) {
+        return node.isIntegralNumber() && node.canConvertToLong();
     }
 
     private static void writeMembers(JsonMapper mapper, ObjectNode object, StringBuilder text, int depth) {

@@ -30,6 +30,9 @@ public final class Sizes {
         if (node instanceof TextNode || node instanceof BinaryNode) {
             return ofText(node.asText());
         }
+        if (JsonText.isLong(node)) {
+            return ofNumber(node.longValue());
+        }
         if (!(node instanceof ContainerNode)) {
             return (node.isBigDecimal() ? Json.text(node) : node.asText()).length();
         }
@@ -43,6 +46,14 @@ public final class Sizes {
             }
         }
         return sum;
+    }
+
+    private static int ofNumber(long number) {
+        int characters = number < 0 ? 2 : 1;
+        for (long left = number / 10; left != 0; left /= 10) {
+            characters++;
+        }
+        return characters;
     }
 
     /** Whether a value of this size is nested more deeply than a rule may nest it. */

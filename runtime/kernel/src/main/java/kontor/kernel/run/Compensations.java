@@ -16,10 +16,16 @@ final class Compensations {
     /** Looks for the marker among the run's own steps. */
     Compensations(List<StepRecord> steps) {
         this.steps = steps;
-        marker = steps.stream()
-                .filter(step -> StepKind.UNDOING.is(step))
-                .findFirst()
-                .orElse(null);
+        marker = markerIn(steps);
+    }
+
+    private static @Nullable StepRecord markerIn(List<StepRecord> steps) {
+        for (var step : steps) {
+            if (StepKind.UNDOING.is(step)) {
+                return step;
+            }
+        }
+        return null;
     }
 
     /** Whether the body is only replayed to collect the compensations: no step is carried out. */

@@ -81,9 +81,11 @@ final class RunJournal {
         this.compensations = new Compensations(ticket.steps());
         this.personal = new PersonalSteps(ticket, levels, host);
         levels.prefix().forEach(step -> recorded.put(step.index(), step));
-        ticket.steps().stream()
-                .filter(step -> !StepKind.DISCARDED.is(step))
-                .forEach(step -> recorded.put(step.index(), step));
+        for (var step : ticket.steps()) {
+            if (!StepKind.DISCARDED.is(step)) {
+                recorded.put(step.index(), step);
+            }
+        }
         beginAt(0);
     }
 

@@ -61,7 +61,7 @@ final class Attempts {
         if (!progress.steps().isEmpty()) {
             out.event(new ShardEvent.Stepped(loaded.run.id(), progress.steps()));
             progress.steps().forEach(loaded::note);
-            if (progress.steps().stream().anyMatch(Attempts::isAdvance)) {
+            if (loaded.run.error() != null && progress.steps().stream().anyMatch(Attempts::isAdvance)) {
                 advanced(loaded, out);
             }
         }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The decisions of a shard in one batch: events to be made durable, then effects. */
 public final class Out {
-    private final List<ShardEvent> events = new ArrayList<>();
-    private final List<Effect> effects = new ArrayList<>();
-    private final List<Over> over = new ArrayList<>();
+    private final List<ShardEvent> events;
+    private final List<Effect> effects;
+    private final List<Over> over;
 
     private final Deque<Out> earlier = new ArrayDeque<>(0);
     private final boolean split;
@@ -35,7 +35,19 @@ public final class Out {
 
     /** With {@code split}, the decisions are taken {@linkplain #takeRecord() record by record}. */
     Out(boolean split) {
+        this(split, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    private Out(boolean split, List<ShardEvent> events, List<Effect> effects, List<Over> over) {
         this.split = split;
+        this.events = events;
+        this.effects = effects;
+        this.over = over;
+    }
+
+    /** Returns decisions that are only these effects, and take no more. */
+    static Out of(List<Effect> effects) {
+        return new Out(false, List.of(), effects, List.of());
     }
 
     /** A run that has ended, and its message. */
@@ -105,12 +117,12 @@ public final class Out {
     }
 
     /** Moves the effects that stay inside the shard, in their order. */
-    void moveInside(Out into) {
+    void moveInside(List<Effect> into) {
         earlier.forEach(record -> record.moveInside(into));
         for (int i = sorted; i < effects.size(); i++) {
             var effect = effects.get(i);
             if (effect instanceof Effect.Inside) {
-                into.effects.add(effect);
+                into.add(effect);
             } else {
                 effects.set(sorted++, effect);
             }
@@ -158,10 +170,7 @@ public final class Out {
     }
 
     private Out drain() {
-        var taken = new Out();
-        taken.events.addAll(events);
-        taken.effects.addAll(effects);
-        taken.over.addAll(over);
+        var taken = new Out(false, new ArrayList<>(events), new ArrayList<>(effects), new ArrayList<>(over));
         events.clear();
         effects.clear();
         over.clear();

@@ -152,9 +152,8 @@ final class RunWaiters {
     }
 
     private static void answer(Submission waiting, Out out) {
-        var results = waiting.results.stream()
-                .map(one -> one instanceof OpenMessage open ? taken(open) : (Result) one)
-                .toList();
+        var results = new ArrayList<Result>(waiting.results.size());
+        waiting.results.forEach(one -> results.add(one instanceof OpenMessage open ? taken(open) : (Result) one));
         out.effect(new Effect.Submitted(waiting.waiter, results));
     }
 

@@ -1,6 +1,7 @@
 package kontor.kernel.shard;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -147,9 +148,7 @@ public final class ShardDriver {
     }
 
     private void refuse(Object caller, KontorException reason) {
-        var out = new Out();
-        out.effect(Effect.Operated.refusal(caller, reason));
-        host.release(out);
+        host.release(Out.of(List.of(Effect.Operated.refusal(caller, reason))));
     }
 
     /**
@@ -201,13 +200,13 @@ public final class ShardDriver {
     }
 
     private void releaseInside() {
-        var inside = new Out();
+        var inside = new ArrayList<Effect>(2);
         if (phase instanceof Phase.Writing writing) {
             writing.decisions().moveInside(inside);
         }
         decided.moveInside(inside);
         if (!inside.isEmpty()) {
-            host.release(inside);
+            host.release(Out.of(inside));
         }
     }
 

@@ -44,10 +44,13 @@ public final class Matching {
     /** Returns a field of an object, with dots to reach into records, or JSON null if it is absent. */
     public static JsonNode at(@Nullable JsonNode object, String path) {
         var node = object;
-        for (var part : path.split("\\.", -1)) {
-            node = node == null ? null : node.get(part);
+        int from = 0;
+        for (int dot = path.indexOf('.'); dot >= 0 && node != null; dot = path.indexOf('.', from)) {
+            node = node.get(path.substring(from, dot));
+            from = dot + 1;
         }
-        return node == null ? NullNode.getInstance() : node;
+        var value = node == null ? null : node.get(path.substring(from));
+        return value == null ? NullNode.getInstance() : value;
     }
 
     private static boolean compare(@Nullable Shape shape, Operator operator, JsonNode field, JsonNode value) {

@@ -49,6 +49,18 @@ class JsonTextTest {
     }
 
     @Test
+    void aWholeNumberHasItsTextAndSizeAtEveryLength() {
+        for (int bits = 0; bits <= 65; bits++) {
+            var power = BigInteger.TWO.pow(bits);
+            for (var number : List.of(power, power.subtract(BigInteger.ONE), power.negate())) {
+                assertThat(Json.text(Json.of(number))).isEqualTo(number.toString());
+                assertThat(Sizes.of(Json.of(number)))
+                        .isEqualTo(number.toString().length());
+            }
+        }
+    }
+
+    @Test
     void aHashIsOfItsPartsWithAZeroBehindEach() {
         // printf 'a\0b\0' | sha256sum
         assertThat(Ids.hash("a", "b")).isEqualTo("8fb20ef63ced4145fc2e983ffe597d1d");
