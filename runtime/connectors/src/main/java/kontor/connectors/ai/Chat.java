@@ -118,8 +118,8 @@ final class Chat {
         }
     }
 
-    // Runs on its own thread: the client's timeout covers only the first line of the response, and some servers stall
-    // after it.
+    // Runs on its own thread: a timeout of the client would cover only the first line of the response, and some servers
+    // stall after it.
     // Returns empty if the request must be repeated, with the other name of the token limit, the schema in the
     // prompt, or another API.
     private Optional<Reply> reply(ModelRequest question, Served served, ModelErrors errors) throws Exception {

@@ -5,7 +5,10 @@ import dev.langchain4j.http.client.HttpClientBuilder;
 import dev.langchain4j.http.client.jdk.JdkHttpClientBuilder;
 import java.time.Duration;
 
-/** Gives each of the library's models the one HTTP client of its provider, whatever timeouts the library suggests. */
+/**
+ * Gives each of the library's models the one HTTP client of its provider, whatever timeouts the library suggests. The client waits for
+ * an answer until {@link Chat} interrupts it.
+ */
 final class ModelHttp implements HttpClientBuilder {
     private static final Duration CONNECT = Duration.ofSeconds(10);
 
@@ -18,8 +21,7 @@ final class ModelHttp implements HttpClientBuilder {
         var jdk = java.net.http.HttpClient.newBuilder().version(java.net.http.HttpClient.Version.HTTP_1_1);
         this.client = new AmendingClient(new JdkHttpClientBuilder()
                 .httpClientBuilder(jdk)
-                .connectTimeout(timeout.compareTo(CONNECT) < 0 ? timeout : CONNECT)
-                .readTimeout(timeout)
+                .connectTimeout(CONNECT)
                 .build());
     }
 
