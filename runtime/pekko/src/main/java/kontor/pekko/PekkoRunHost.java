@@ -321,11 +321,23 @@ final class PekkoRunHost implements RunHost {
                 .toCompletableFuture()
                 .join();
         if (isNew && node.models().isCurrent(model)) {
-            return reservation.create(
+            var creation = reservation.decide(
                     new EntityWrites(model, node.stamps(), localShard.shard(), localShard.epoch()), clock());
+            if (creation.claims().stream().allMatch(this::succeeds) && node.models().isCurrent(model)) {
+                return creation.complete();
+            }
         }
         reservation.release();
         return null;
+    }
+
+    private boolean succeeds(Store.Claim claim) {
+        return node.store()
+                .claim(claim)
+                .handle((owner, failure) -> failure == null && owner.isEmpty())
+                .toCompletableFuture()
+                .completeOnTimeout(false, node.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private CompletionStage<EntityAnswer> askInside(EntityRequest request) {

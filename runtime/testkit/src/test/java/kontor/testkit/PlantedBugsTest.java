@@ -55,6 +55,7 @@ class PlantedBugsTest {
         PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
         CREATED_BESIDE_ITS_ACTOR("shard/NewEntities", "reserved.remove(key);", ""),
+        CREATED_WITHOUT_ITS_CLAIM("shard/NewEntities", "return claims;", "return List.of();"),
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall");
 
         final String file;

@@ -18,7 +18,7 @@ public final class DirectCreate {
     private DirectCreate() {}
 
     /**
-     * Whether a step may use this shortcut. An entity with unique values must be in memory, so that others can ask it
+     * Whether a step may use this shortcut. Unique values need a reservation on the entity's shard, so that others can ask
      * about them.
      */
     public static boolean suits(EntityRequest request) {

@@ -1,5 +1,7 @@
 package kontor.kernel.shard;
 
+import kontor.kernel.port.Store;
+import java.util.List;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a run create an entity of its own shard without starting the entity's actor, which costs more than the write.
- * The run reserves the id, finds that the store lacks it, and appends the first event to the shard's log. An actor that
- * starts in between cancels the reservation and takes the step, so an entity never has two writers. Safe for all threads.
+ * The run reserves the id, finds that the store lacks it, claims its unique values, and appends the first event to the shard's log. An actor that
+ * starts in between cancels the reservation and takes the step, so an entity never has two writers. That includes the actor that is asked
+ * about a claim, and releases it. Safe for all threads.
  */
 public final class NewEntities {
     /** The entities that a busy shard creates in some seconds. */
@@ -64,9 +67,9 @@ public final class NewEntities {
         return reservation;
     }
 
-    // An actor remembers retried steps, and answers other entities about its unique values.
+    // An actor remembers retried steps.
     private static boolean suits(EntityRequest request) {
-        return creates(request.command()) && request.first() && !UniqueValues.any(request.noun());
+        return creates(request.command()) && request.first();
     }
 
     private static boolean creates(EntityCommand command) {
@@ -78,7 +81,7 @@ public final class NewEntities {
         };
     }
 
-    /** A reserved id. The store has all writes of its entity, if there are any. Its holder must end it with one of the methods. */
+    /** A reserved id. The store has all writes of its entity, if there are any. Its holder must complete its creation, or release it. */
     public final class Reservation {
         private final Key key;
         private final EntityRequest request;
@@ -88,13 +91,33 @@ public final class NewEntities {
             this.request = request;
         }
 
-        /** Carries out the step on an entity that the store lacks. Returns null if the step is for the actor after all. */
+        /** Decides the step on an entity that the store lacks. */
+        public Creation decide(EntityWrites writes, Instant now) {
+            var plan = writes.plan(EntityState.NONE, request, now);
+            var noun = request.noun();
+            return new Creation(
+                    this,
+                    plan,
+                    plan instanceof EntityWrites.Plan.Change(var stored)
+                            ? UniqueValues.held(noun, stored.after()).stream()
+                                    .map(value -> UniqueValues.claim(noun, request.id(), value, writes.epoch(), 1))
+                                    .toList()
+                            : List.of());
+        }
+
+        /**
+         * Carries out a step that needs no claim. Returns null if the step is for the actor after all.
+         *
+         * @deprecated use {@link #decide}
+         */
+        @Deprecated
         public @Nullable EntityAnswer create(EntityWrites writes, Instant now) {
-            return switch (writes.plan(EntityState.NONE, request, now)) {
-                case EntityWrites.Plan.Answer(var answer) -> release() ? answer : null;
-                case EntityWrites.Plan.Change(var stored) ->
-                    append(this, stored) ? EntityWrites.done(stored.after()) : null;
-            };
+            var creation = decide(writes, now);
+            if (creation.claims().isEmpty()) {
+                return creation.complete();
+            }
+            release();
+            return null;
         }
 
         /** Gives up the id. Returns false if an actor has already cancelled the reservation. */
@@ -102,6 +125,36 @@ public final class NewEntities {
             synchronized (NewEntities.this) {
                 return reserved.remove(key, this);
             }
+        }
+    }
+
+    /** The decided step of a reservation. */
+    public final class Creation {
+        private final Reservation reservation;
+        private final EntityWrites.Plan plan;
+        private final List<Store.Claim> claims;
+
+        private Creation(Reservation reservation, EntityWrites.Plan plan, List<Store.Claim> claims) {
+            this.reservation = reservation;
+            this.plan = plan;
+            this.claims = claims;
+        }
+
+        /**
+         * The claims that must succeed first, one after the other. If one does not, the step is for the actor, which repeats them in this
+         * order, and releases them if it refuses the step.
+         */
+        public List<Store.Claim> claims() {
+            return claims;
+        }
+
+        /** Carries out the step. Returns null if it is for the actor after all. */
+        public @Nullable EntityAnswer complete() {
+            return switch (plan) {
+                case EntityWrites.Plan.Answer(var answer) -> reservation.release() ? answer : null;
+                case EntityWrites.Plan.Change(var stored) ->
+                    append(reservation, stored) ? EntityWrites.done(stored.after()) : null;
+            };
         }
     }
 

@@ -3,6 +3,12 @@ package kontor.kernel.shard;
 import static kontor.kernel.words.Warehouse.ITEM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import kontor.sdk.words.Noun;
+import kontor.sdk.Unique;
+import kontor.kernel.model.Shapes;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Json;
+import kontor.kernel.entity.UniqueValues;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +39,8 @@ class NewEntitiesTest {
     private final NewEntities entities = new Incarnation(0, 1, UNUSED, log::add).newEntities();
     private final EntityWrites writes = new EntityWrites(Warehouse.EMPTY, new LogicalClock(), 0, 1);
 
+    record Badge(String id, @Unique String number) {}
+
     private static EntityRequest step(EntityCommand command, boolean first) {
         return new EntityRequest(ITEM, "i1", command, new StepKey("r1", 0, "h"), first, Cause.UNKNOWN, 1, NOW, false);
     }
@@ -42,7 +50,7 @@ class NewEntitiesTest {
     }
 
     private Stored create() {
-        assertThat(reserve().create(writes, NOW)).isInstanceOf(EntityAnswer.Done.class);
+        assertThat(reserve().decide(writes, NOW).complete()).isInstanceOf(EntityAnswer.Done.class);
         return ((ShardCommand.Append) log.getFirst()).stored();
     }
 
@@ -57,7 +65,22 @@ class NewEntitiesTest {
         entities.load(Warehouse.EMPTY, ITEM, "i1");
         entities.unload(ITEM, "i1");
 
-        assertThat(reservation.create(writes, NOW)).isNull();
+        assertThat(reservation.decide(writes, NOW).complete()).isNull();
+        assertThat(log).isEmpty();
+    }
+
+    @Test
+    void soDoesOneThatIsAskedAboutAClaimOfTheCreation() {
+        var badge = new NounModel("Badge", new Noun<>("Badge", Badge.class), Shapes.struct(Badge.class), false, "test");
+        var create = new EntityCommand.Create(Json.object().put("id", "b1").put("number", "7"));
+        var creation = entities.reserve(new EntityRequest(badge, "b1", create, NEXT_STEP, true, Cause.UNKNOWN, 1, NOW, false))
+                .decide(writes, NOW);
+        assertThat(creation.claims())
+                .containsExactly(UniqueValues.claim(badge, "b1", new UniqueValues.Value("number", "7"), 1, 1));
+
+        entities.load(Warehouse.EMPTY, badge, "b1");
+
+        assertThat(creation.complete()).isNull();
         assertThat(log).isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package kontor.testkit.virtual;
 
+import kontor.kernel.shard.NewEntities;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -203,15 +204,33 @@ final class VirtualRuns {
                 && context.join(context.store.entity(request.noun().name(), request.id()))
                         .isEmpty();
         // The store's answer may be late, and others may write the entity meanwhile.
-        context.delayed(shard.alive(() -> shard.task(() -> {
-            var created = isNew ? reservation.create(shard.writes(), shard.moment()) : null;
-            if (created == null) {
-                reservation.release();
-                askActor.run();
-            } else {
-                context.task(() -> then.accept(created));
-            }
-        })));
+        Runnable giveUp = () -> {
+            reservation.release();
+            askActor.run();
+        };
+        later(isNew ? () -> create(reservation.decide(shard.writes(), shard.moment()), 0, then, giveUp) : giveUp);
+    }
+
+    /** Makes the claims from an index on, and then the write. Each claim and its answer may be late, or lost. */
+    private void create(NewEntities.Creation creation, int claimed, Consumer<Object> then, Runnable giveUp) {
+        if (claimed < creation.claims().size()) {
+            later(() -> {
+                var owner = context.join(context.store.claim(creation.claims().get(claimed)));
+                boolean succeeds = owner.isEmpty() && !context.chance.readFails();
+                later(succeeds ? () -> create(creation, claimed + 1, then, giveUp) : giveUp);
+            });
+            return;
+        }
+        var created = creation.complete();
+        if (created == null) {
+            giveUp.run();
+        } else {
+            context.task(() -> then.accept(created));
+        }
+    }
+
+    private void later(Runnable action) {
+        context.delayed(shard.alive(() -> shard.task(action)));
     }
 
     private void elsewhere(EntityRequest request, Consumer<Object> then) {
