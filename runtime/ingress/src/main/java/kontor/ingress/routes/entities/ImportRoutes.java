@@ -86,17 +86,18 @@ public final class ImportRoutes {
 
     /** Imports rows concurrently, with the outcomes that they would have one after the other. */
     private static List<CompletableFuture<RowOutcome>> outcomes(RowImporter importer, List<JsonNode> rows) {
-        var keys = rows.stream()
-                .map(row -> CompletableFuture.supplyAsync(() -> importer.keys(row), THREADS))
+        var looks = rows.stream()
+                .map(row -> CompletableFuture.supplyAsync(() -> importer.look(row), THREADS))
                 .toList();
         Map<Object, CompletableFuture<RowOutcome>> latest = new HashMap<>();
         var outcomes = new ArrayList<CompletableFuture<RowOutcome>>(rows.size());
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
-            var own = Futures.await(keys.get(i));
-            var before = own.stream().map(latest::get).filter(Objects::nonNull).toArray(CompletableFuture[]::new);
-            var outcome = CompletableFuture.allOf(before).thenApplyAsync(_ -> importer.outcome(row), THREADS);
-            own.forEach(key -> latest.put(key, outcome));
+            var look = Futures.await(looks.get(i));
+            var before = look.keys().stream().map(latest::get).filter(Objects::nonNull).toArray(CompletableFuture[]::new);
+            var compared = before.length == 0 ? look.compared() : null;
+            var outcome = CompletableFuture.allOf(before).thenApplyAsync(_ -> importer.outcome(row, compared), THREADS);
+            look.keys().forEach(key -> latest.put(key, outcome));
             outcomes.add(outcome);
         }
         return outcomes;

@@ -59,23 +59,35 @@ final class RowImporter {
     record Source(
             String name, @Nullable String by, @Nullable String traceparent, boolean noRules, FileRights files) {}
 
+    /** An entity, and what a row would write to it. */
+    record Compared(EntityState now, ObjectNode wanted) {}
+
     /**
-     * Returns the things that a row may compete for with others: its id, and the unique values that it has or wants.
-     * Rows that share one must be imported in their order.
+     * A first look at a row.
+     *
+     * @param keys what it may compete for with others: its id, and the unique values that it has or wants. Rows that share one must be
+     *     imported in their order
+     * @param compared null if the keys have needed no comparison, or it has failed
      */
-    List<Object> keys(JsonNode row) {
-        var id = row.path("id").asText("");
-        var keys = new ArrayList<Object>(List.of(id));
+    record Look(List<Object> keys, @Nullable Compared compared) {}
+
+    Look look(JsonNode row) {
+        var keys = new ArrayList<Object>(List.of(row.path("id").asText("")));
         if (UniqueValues.any(noun) && row instanceof ObjectNode object) {
             try {
-                var now = context.entity(noun, id(noun, row));
-                keys.addAll(UniqueValues.held(noun, now));
-                keys.addAll(UniqueValues.held(noun, changed(now, RowMerge.of(noun, now, object))));
+                var compared = compare(context.entity(noun, id(noun, row)), object);
+                keys.addAll(UniqueValues.held(noun, compared.now));
+                keys.addAll(UniqueValues.held(noun, changed(compared.now, compared.wanted)));
+                return new Look(keys, compared);
             } catch (KontorException _) {
                 // The row is refused when its turn comes.
             }
         }
-        return keys;
+        return new Look(keys, null);
+    }
+
+    private Compared compare(EntityState now, ObjectNode row) {
+        return new Compared(now, RowMerge.of(noun, now, row));
     }
 
     private static EntityState changed(EntityState now, ObjectNode wanted) {
@@ -83,19 +95,22 @@ final class RowImporter {
         return new EntityState(now.version() + 1, now.createdAt(), now.updatedAt(), false, state.setAll(wanted), "");
     }
 
-    /** Returns the row's outcome: created, changed, unchanged or refused. */
-    RowOutcome outcome(JsonNode row) {
+    /** Returns the row's outcome: created, changed, unchanged or refused. A comparison is given if no earlier row can have outdated it. */
+    RowOutcome outcome(JsonNode row, @Nullable Compared known) {
         try {
-            return importRow(id(noun, row), (ObjectNode) row);
+            return importRow(id(noun, row), (ObjectNode) row, dryRun == null ? known : null);
         } catch (KontorException refusal) {
             return RowOutcome.refused(row, refusal, null, null);
         }
     }
 
-    private RowOutcome importRow(String id, ObjectNode row) {
+    private RowOutcome importRow(String id, ObjectNode row, @Nullable Compared known) {
         for (int attempt = 1; ; attempt++) {
-            var now = dryRun == null ? context.entity(noun, id) : dryRun.entity(id);
-            var wanted = RowMerge.of(noun, now, row);
+            var compared = attempt == 1 && known != null
+                    ? known
+                    : compare(dryRun == null ? context.entity(noun, id) : dryRun.entity(id), row);
+            var now = compared.now;
+            var wanted = compared.wanted;
             if (wanted.isEmpty() && now.exists()) {
                 return RowOutcome.taken(id, RowOutcome.Kind.UNCHANGED, now.version(), null, List.of());
             }
