@@ -62,8 +62,8 @@ public final class LogFile implements AutoCloseable {
         return database.resolveSibling(database.getFileName() + "-log");
     }
 
-    /** Appends an entry, and returns when it is synced to the disk. */
-    void append(long sequence, ByteBuffer statements) throws IOException {
+    /** Appends an entry, and returns a copy of its statements when it is synced to the disk. */
+    ByteBuffer append(long sequence, ByteBuffer statements) throws IOException {
         int length = HEADER + statements.remaining();
         var entry = ByteBuffer.allocate(length)
                 .putInt(MAGIC)
@@ -83,6 +83,7 @@ public final class LogFile implements AutoCloseable {
         }
         channel.force(false);
         offset += length;
+        return entry.slice(HEADER, length - HEADER);
     }
 
     // Page by page: Linux caches a larger write as one piece, and a later fsync of one entry would handle all of it.

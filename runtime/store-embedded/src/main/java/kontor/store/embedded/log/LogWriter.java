@@ -46,6 +46,7 @@ public final class LogWriter {
     private final ChangeListener listener;
     private final Thread thread;
     private final FullDisk disk = new FullDisk();
+    private final LoggedStatements statements = new LoggedStatements();
     // The callbacks of completed writes must not delay the next batch.
     private final ExecutorService completions = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("kontor-store-done").factory());
@@ -190,10 +191,8 @@ public final class LogWriter {
     private void commit(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
             throws SQLException, IOException {
         long begun = System.nanoTime();
-        var statements = apply(batch, refusals);
-        while (statements == null) {
+        while (!apply(batch, refusals)) {
             transaction.rollBack();
-            statements = apply(batch, refusals);
         }
         if (!batch.stream().allMatch(PendingWrite::logged)) {
             transaction.commitUnlogged(statements);
@@ -204,11 +203,11 @@ public final class LogWriter {
         metrics.committed(batch.size(), statements.size(), System.nanoTime() - begun);
     }
 
-    /** Applies the writes that are not refused. Returns null if one was refused halfway, so that the batch must be applied again. */
-    private @Nullable LoggedStatements apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
+    /** Applies the writes that are not refused. Returns false if one was refused halfway, so that the batch must be applied again. */
+    private boolean apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
             throws SQLException {
         transaction.open();
-        var statements = new LoggedStatements();
+        statements.clear();
         db.recordInto(statements);
         try {
             for (var write : batch) {
@@ -225,12 +224,12 @@ public final class LogWriter {
                                     : new KontorException(
                                             Code.STORE_FAILED, "the store could not take a write: " + e, e));
                     if (statements.size() > before || !write.logged()) {
-                        return null;
+                        return false;
                     }
                 }
             }
             tables.runs.flush();
-            return statements;
+            return true;
         } finally {
             db.recordInto(null);
         }

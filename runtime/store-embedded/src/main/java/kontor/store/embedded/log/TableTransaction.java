@@ -116,10 +116,10 @@ final class TableTransaction {
 
     /** Appends the statements since the last entry to the log, as the next entry. */
     void log(LoggedStatements statements) throws IOException {
-        log.append(sequence + 1, statements.bytes());
+        var entry = log.append(sequence + 1, statements.bytes());
         sequence++;
-        listener.durable(sequence, statements.bytes());
-        entries.add(statements.bytes());
+        listener.durable(sequence, entry.duplicate());
+        entries.add(entry);
         bytes += statements.size();
         savepoint = tables.savepoint();
         tables.lag.logged();

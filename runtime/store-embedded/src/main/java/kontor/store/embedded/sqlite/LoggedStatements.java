@@ -19,8 +19,17 @@ public final class LoggedStatements {
     private static final byte FLOATING = 3;
     private static final byte BYTES = 4;
 
+    private static final int FIRST_BYTES = 4096;
+    private static final int MAX_KEPT_BYTES = 4 * 1024 * 1024;
+
     private final Map<String, Integer> numbers = new HashMap<>();
-    private ByteBuffer buffer = ByteBuffer.allocate(4096);
+    private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
+
+    /** Begins the next entry, in the memory of the last. */
+    public void clear() {
+        numbers.clear();
+        buffer = buffer.capacity() > MAX_KEPT_BYTES ? ByteBuffer.allocate(FIRST_BYTES) : buffer.clear();
+    }
 
     void add(String sql, @Nullable Object[] values) {
         var known = numbers.putIfAbsent(sql, numbers.size());
@@ -62,6 +71,7 @@ public final class LoggedStatements {
         return buffer.position();
     }
 
+    /** Returns the entry, which is valid until it is {@linkplain #clear cleared}. */
     public ByteBuffer bytes() {
         return buffer.slice(0, size());
     }
