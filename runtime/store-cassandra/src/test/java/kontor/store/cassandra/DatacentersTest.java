@@ -36,9 +36,10 @@ final class DatacentersTest {
                 var west = ring.getLast()) {
             east.start();
             west.start();
+            awaitGossip(east, "east");
+            awaitGossip(west, "west");
             var settings = CassandraSettings.of(List.of(east.address(), west.address()), "east", "kontor")
                     .creating(Replication.network(1));
-            awaitGossip(settings);
             change(settings, "CREATE KEYSPACE kontor" + BOTH);
             assertThatThrownBy(() -> Schema.open(settings, SHARDS))
                     .hasFieldOrPropertyWithValue("code", "KON-3510")
@@ -62,12 +63,15 @@ final class DatacentersTest {
 
     // A server takes clients before its peer has heard of it, and refuses a keyspace in a datacenter that it does not
     // know.
-    private static void awaitGossip(CassandraSettings settings) {
+    private static void awaitGossip(CassandraServer server, String datacenter) {
+        var settings = CassandraSettings.of(List.of(server.address()), datacenter, "kontor");
         long until = System.nanoTime() + Duration.ofMinutes(3).toNanos();
         try (var session = Sessions.open(settings, null)) {
             while (session.execute("SELECT tokens FROM system.peers_v2").all().stream()
                     .allMatch(peer -> peer.isNull(0))) {
-                assertThat(System.nanoTime()).as("east hears of west").isLessThan(until);
+                assertThat(System.nanoTime())
+                        .as(datacenter + " hears of its peer")
+                        .isLessThan(until);
                 LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
             }
         }
