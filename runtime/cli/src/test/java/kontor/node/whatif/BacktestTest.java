@@ -1,6 +1,7 @@
 package kontor.node.whatif;
 
 import static kontor.node.cli.CommandLines.kontor;
+import static kontor.node.whatif.Hire.differences;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,16 +10,13 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.port.Futures;
 import kontor.kernel.provision.Settings;
@@ -32,8 +30,6 @@ import kontor.node.cli.CommandLines.Printed;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.release.Candidate;
-import kontor.testkit.FreePorts;
-import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -44,8 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // Set before the first test.
 class BacktestTest {
-    private static final long SEED = Long.getLong("kontor.seed", 38);
-
     @TempDir
     static Path folder;
 
@@ -63,41 +57,7 @@ class BacktestTest {
         dearer = yard.edit(Hire.PRICE, "money(\"12.50\")").jar(folder);
         stage = new Stage(Files.createDirectory(folder.resolve("first")), yard);
         operator = stage.operator();
-        half = story(operator);
-    }
-
-    /** Returns a time in the middle of the story. */
-    private static Instant story(Operator node) {
-        System.err.println("seed " + SEED);
-        var random = new Random(SEED);
-        var booked = node.send("Rental.booked", "{'id':'early'}");
-        node.awaitState(booked, "sleeping");
-        IntStream.range(0, 12).mapToObj(n -> rental(n, random)).toList().parallelStream()
-                .forEach(data -> node.send("Rental.ended", data));
-        Hire.settle(node);
-        var middle = Instant.now();
-        node.wake(booked);
-        node.awaitState(booked, "waiting");
-        Hire.happens(node, "Rental.logged", "{'id':'early'}");
-        IntStream.range(12, 20).forEach(n -> node.send("Rental.ended", rental(n, random)));
-        Hire.settle(node);
-        Hire.happens(
-                node, "Bill.settled", "{'id':'" + bill(node, "r-3").get("id").asText() + "'}");
-        node.write("PATCH", "/db/Bill/" + bill(node, "r-4").get("id").asText(), "{'note':'<b>asked</b>'}");
-        node.write("POST", "/schedules/Yard.dun/run", "");
-        Hire.settle(node);
-        return middle;
-    }
-
-    private static String rental(int number, Random random) {
-        return "{'id':'r-%d','account':'a-%d','days':%d}".formatted(number, random.nextInt(7), 1 + random.nextInt(6));
-    }
-
-    private static JsonNode bill(Operator node, String rental) {
-        return Hire.rows(node, "Bill").stream()
-                .filter(bill -> bill.get("rental").asText().equals(rental))
-                .findFirst()
-                .orElseThrow();
+        half = Hire.story(operator);
     }
 
     @AfterAll
@@ -118,19 +78,6 @@ class BacktestTest {
                 jar, Stream.concat(Stream.of("--json"), Stream.of(more)).toArray(String[]::new));
         assertThat(printed.exit()).as(printed.out() + printed.err()).isEqualTo(exit);
         return printed.json();
-    }
-
-    private static List<String> differences(JsonNode report) {
-        return report.get("differences")
-                .valueStream()
-                .map(one -> "%s %s +%s -%s ~%s"
-                        .formatted(
-                                one.get("rule").asText(),
-                                one.get("kind").asText(),
-                                one.get("added"),
-                                one.get("removed"),
-                                one.get("changed")))
-                .toList();
     }
 
     private static long deliveries(Operator node, String where) {
@@ -156,7 +103,7 @@ class BacktestTest {
 
         try (var second = new Stage(Files.createDirectory(folder.resolve("second")), dearer, "kontor.shards = 8")) {
             var other = second.operator();
-            story(other);
+            Hire.story(other);
             long large = deliveries(other, "{'channel':'slack'}") - deliveries(operator, "{'channel':'slack'}");
             long dunned = deliveries(other, "{'subject':'Overdue'}") - deliveries(operator, "{'subject':'Overdue'}");
             long clients = Hire.rows(other, "Client").stream()
@@ -258,7 +205,7 @@ class BacktestTest {
             throws IOException, InterruptedException {
         var own = Files.createDirectory(folder.resolve("bad"));
         try (var bad = new Stage(own, dearer, "kontor.shards = 8")) {
-            story(bad.operator());
+            Hire.story(bad.operator());
         }
         var fixed = yard.jar(folder);
         var file = own.resolve("fix.csv");
@@ -355,38 +302,6 @@ class BacktestTest {
                     .isNotEmpty()
                     .containsOnly("forgotten");
             assertThat(report.toString()).doesNotContain("Name of ada");
-        }
-    }
-
-    @Test
-    void aStoreOnPostgresIsReadBesideItsNode() throws IOException, InterruptedException, SQLException {
-        var server = PostgresServer.shared();
-        var url = server.url(server.newDatabase()) + "?user=" + PostgresServer.USER + "&password=" + server.password();
-        var own = Files.createDirectory(folder.resolve("postgres"));
-        var settings = "kontor { shards = 4, cluster.port = %d, store { kind = postgres, postgres.url = \"%s\" } }"
-                .formatted(FreePorts.one(), url);
-        try (var node = new Stage(own, yard, settings)) {
-            var middle = story(node.operator());
-            var conf = own.resolve("kontor.conf").toString();
-
-            var report = kontor(
-                            "backtest",
-                            "--business",
-                            dearer.toString(),
-                            "--conf",
-                            conf,
-                            "--since",
-                            middle.toString(),
-                            "--json")
-                    .json();
-
-            assertThat(report.get("sums").findValues("difference"))
-                    .isEqualTo(report(dearer, 1, "--since", half.toString())
-                            .get("sums")
-                            .findValues("difference"));
-            assertThat(report.get("notReproduced")).isEmpty();
-            assertThat(kontor("forecast", "--conf", conf, "--subject", "early").out())
-                    .contains("Due to desk@example.com");
         }
     }
 

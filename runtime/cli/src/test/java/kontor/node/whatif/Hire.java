@@ -3,14 +3,18 @@ package kontor.node.whatif;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 
 /** A yard that rents out machines. Its steps write to a file, so that a test sees whether anything has left a copy. */
 final class Hire {
     static final String PRICE = "money(\"10.00\")";
+    private static final long SEED = Long.getLong("kontor.seed", 38);
 
     private Hire() {}
 
@@ -62,6 +66,53 @@ final class Hire {
                                     client -> send($.Email.send, Mail.text(client.id() + "@example.com", "Overdue", "Please pay"))));
                             // rules
                         }""".formatted(ledger, PRICE));
+    }
+
+    /** Bills 12 rentals, then 8 more, settles, edits and duns. Returns a time between the two halves. */
+    static Instant story(Operator node) {
+        System.err.println("seed " + SEED);
+        var random = new Random(SEED);
+        var booked = node.send("Rental.booked", "{'id':'early'}");
+        node.awaitState(booked, "sleeping");
+        IntStream.range(0, 12).mapToObj(n -> rental(n, random)).toList().parallelStream()
+                .forEach(data -> node.send("Rental.ended", data));
+        settle(node);
+        var middle = Instant.now();
+        node.wake(booked);
+        node.awaitState(booked, "waiting");
+        happens(node, "Rental.logged", "{'id':'early'}");
+        IntStream.range(12, 20).forEach(n -> node.send("Rental.ended", rental(n, random)));
+        settle(node);
+        happens(node, "Bill.settled", "{'id':'" + bill(node, "r-3").get("id").asText() + "'}");
+        node.write("PATCH", "/db/Bill/" + bill(node, "r-4").get("id").asText(), "{'note':'<b>asked</b>'}");
+        node.write("POST", "/schedules/Yard.dun/run", "");
+        settle(node);
+        return middle;
+    }
+
+    private static String rental(int number, Random random) {
+        return "{'id':'r-%d','account':'a-%d','days':%d}".formatted(number, random.nextInt(7), 1 + random.nextInt(6));
+    }
+
+    private static JsonNode bill(Operator node, String rental) {
+        return rows(node, "Bill").stream()
+                .filter(bill -> bill.get("rental").asText().equals(rental))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the differences of a backtest's report, each as rule, kind and counts. */
+    static List<String> differences(JsonNode report) {
+        return report.get("differences")
+                .valueStream()
+                .map(one -> "%s %s +%s -%s ~%s"
+                        .formatted(
+                                one.get("rule").asText(),
+                                one.get("kind").asText(),
+                                one.get("added"),
+                                one.get("removed"),
+                                one.get("changed")))
+                .toList();
     }
 
     /** Sends a message, and waits until no run is executing. */

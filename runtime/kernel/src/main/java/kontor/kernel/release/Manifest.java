@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
@@ -52,13 +53,40 @@ public record Manifest(
      * @param options its retries, timeout and turns
      * @param fingerprint the fingerprint of its code
      * @param words the nouns and verbs that its code names
+     * @param collects the numbers of its debounce or batch; null if it has neither, and in manifests of earlier versions
      */
     public record Rule(
             @Nullable String answers,
             @Nullable String schedule,
             RuleModel.Options options,
             String fingerprint,
-            List<String> words) {
+            List<String> words,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String collects) {
+        /** A rule that has neither a debounce nor a batch. */
+        public Rule(
+                @Nullable String answers,
+                @Nullable String schedule,
+                RuleModel.Options options,
+                String fingerprint,
+                List<String> words) {
+            this(answers, schedule, options, fingerprint, words, null);
+        }
+
+        /** Whether a rule combines messages in the same way as this one. Their keys are code, and are not compared. */
+        public boolean collectsLike(RuleModel rule) {
+            return Objects.equals(collects, collectsOf(rule));
+        }
+
+        private static @Nullable String collectsOf(RuleModel rule) {
+            return switch (rule.flow().collect()) {
+                case null -> null;
+                case FlowControl.Debounce(var quiet, var atMost) -> "debounce " + quiet + " " + atMost;
+                case FlowControl.Batch(int size, var atMost) -> "batch " + size + " " + atMost;
+            };
+        }
+
         RuleModel withoutCode(String name) {
             return new RuleModel(
                     name,
@@ -98,7 +126,13 @@ public record Manifest(
                         : null;
                 manifest.rules.put(
                         rule.name(),
-                        new Rule(answers, schedule, rule.options(), rule.fingerprint(), List.copyOf(code.words(rule))));
+                        new Rule(
+                                answers,
+                                schedule,
+                                rule.options(),
+                                rule.fingerprint(),
+                                List.copyOf(code.words(rule)),
+                                Rule.collectsOf(rule)));
             }
         }
         return manifest;

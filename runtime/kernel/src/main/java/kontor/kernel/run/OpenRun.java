@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -28,6 +29,11 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
         return run.state() == RunState.RUNNING
                 ? new OpenRun(run.in(RunState.WAITING).withError(null), message, steps)
                 : this;
+    }
+
+    /** Returns the run with the targets and requests of its steps in the names of a release. Outcomes stay as recorded. */
+    public OpenRun inNamesOf(Model code) {
+        return new OpenRun(run, message, new StepMatch(code).inOwnNames(steps));
     }
 
     /** Reads a run; empty if it does not exist. */

@@ -55,7 +55,7 @@ final class Comparison implements Copy.Script {
     Comparison(Model model, Recording recording, Edit edit, Instant since, Consumer<Instant> progress) {
         this.since = since;
         this.model = model;
-        this.findings = new Findings(model);
+        this.findings = new Findings();
         this.recording = recording;
         this.edit = edit;
         this.progress = progress;
@@ -88,6 +88,11 @@ final class Comparison implements Copy.Script {
         return edit.concerns(recorded);
     }
 
+    /** Whether the edit explains that a run is combined with other messages than in production. Otherwise timing does. */
+    boolean explainsGrouping(RunRecord run, @Nullable OpenRun twin) {
+        return findings.hasReachedMessages(run.type()) || (twin != null && edit.regroups(twin.run()));
+    }
+
     /** Follows a run that was open before the period. Its twin has the steps that were not over by then. */
     void carry(OpenRun open, OpenRun twin) {
         var trace = follow(
@@ -96,7 +101,7 @@ final class Comparison implements Copy.Script {
                 twin,
                 isErased(twin) ? Standing.SAME.doubted(Reason.FORGOTTEN) : Standing.SAME);
         // Its answer may come before the run asks again.
-        open.steps().stream()
+        open.inNamesOf(model).steps().stream()
                 .filter(step -> step.outcome() == null)
                 .map(Step::of)
                 .forEach(trace::begins);

@@ -1,8 +1,11 @@
 package kontor.node.whatif;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
@@ -15,12 +18,15 @@ import kontor.kernel.run.RunRecord;
 final class Edit {
     private final Model model;
     private final Recording recording;
+    private final Inventory inventory;
     private final boolean isDeployed;
+    private final Map<String, Map<String, Manifest.Rule>> rulesOfReleases = new HashMap<>();
     private final Set<String> rescheduled = new HashSet<>();
 
     Edit(Model model, Inventory inventory, Recording recording) {
         this.model = model;
         this.recording = recording;
+        this.inventory = inventory;
         this.isDeployed = inventory.catalog().isNewest(model.release());
         var deployed = inventory
                 .catalog()
@@ -31,9 +37,7 @@ final class Edit {
             if (rule.listens() instanceof RuleModel.Listens.Ticks ticks) {
                 var times =
                         ticks.cron().expression() + " " + ticks.cron().zone().getId();
-                if (model.lineage().part(rule.name()).names().stream()
-                        .map(deployed::get)
-                        .noneMatch(old -> old != null && times.equals(old.schedule()))) {
+                if (under(rule, deployed).noneMatch(old -> times.equals(old.schedule()))) {
                     rescheduled.add(model.firstNameOf(rule.name()));
                 }
             }
@@ -50,6 +54,29 @@ final class Edit {
         var release = recorded.release();
         return !Manifest.isBuiltIn(recorded.rule())
                 && !(release.id().equals(model.release()) && release.moves().isEmpty());
+    }
+
+    /** Whether the rule of a recorded run has gained, lost or changed a debounce or a batch. */
+    boolean regroups(RunRecord recorded) {
+        var rule = model.rule(recorded.rule());
+        var rules = rulesOfReleases.computeIfAbsent(recorded.release().id(), this::rulesOf);
+        return rule != null && under(rule, rules).anyMatch(old -> !old.collectsLike(rule));
+    }
+
+    /** Returns the rules of a release, or those of the newest if it is not retained. */
+    private Map<String, Manifest.Rule> rulesOf(String release) {
+        var catalog = inventory.catalog();
+        return catalog.release(release)
+                .or(catalog::newest)
+                .map(found -> inventory.manifest(found.id()).rules())
+                .orElse(Map.of());
+    }
+
+    /** Returns what a release has under any name of a rule. */
+    private Stream<Manifest.Rule> under(RuleModel rule, Map<String, Manifest.Rule> rules) {
+        return model.lineage().part(rule.name()).names().stream()
+                .map(rules::get)
+                .filter(Objects::nonNull);
     }
 
     /** Whether the edit explains that a message starts a rule that it has not started in production. */

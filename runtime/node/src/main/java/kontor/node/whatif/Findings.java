@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Model;
 import kontor.node.whatif.BacktestReport.Difference;
 import kontor.node.whatif.BacktestReport.Example;
 import kontor.node.whatif.BacktestReport.Kind;
@@ -23,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class Findings {
     private static final int EXAMPLES = 50;
 
-    private final Model model;
     private final Map<Row, Reach> reached = new TreeMap<>();
     private final Set<String> nouns = new HashSet<>();
     private final Set<String> types = new HashSet<>();
+    private final Set<String> sent = new HashSet<>();
     private final Map<Row, Reason> doubtful = new HashMap<>();
     private final Set<Row> madeUp = new HashSet<>();
     private final Map<String, Group> groups = new TreeMap<>();
@@ -51,19 +50,15 @@ final class Findings {
         }
     }
 
-    Findings(Model model) {
-        this.model = model;
-    }
-
     /** Notes that a step is added, removed or changed because of the edit. */
     void differs(String rule, Instant at, @Nullable Step was, @Nullable Step wouldBe) {
         var step = wouldBe == null ? Objects.requireNonNull(was) : wouldBe;
         if (step.writes()) {
-            var row = step.row().in(model);
+            var row = step.row();
             reached.putIfAbsent(row, new Reach(rule, at));
             nouns.add(row.noun());
         } else if (step.sends()) {
-            reach(step.target());
+            sent.add(step.target());
         } else if (step.isMail() || step.isCall()) {
             add(rule, step.isMail() ? Kind.MAIL : Kind.CALL, at, new Example(step.title(), shown(was), shown(wouldBe)));
         }
@@ -94,8 +89,13 @@ final class Findings {
     }
 
     boolean hasReachedType(String type) {
+        return types.contains(type) || hasReachedMessages(type);
+    }
+
+    /** Whether the messages of a type may differ, and not only their runs. */
+    boolean hasReachedMessages(String type) {
         int dot = type.indexOf('.');
-        return types.contains(type) || (dot > 0 && nouns.contains(type.substring(0, dot)));
+        return sent.contains(type) || (dot > 0 && nouns.contains(type.substring(0, dot)));
     }
 
     /** Whether the edit has reached the entity or the rows that a step reads or writes. */
@@ -112,7 +112,7 @@ final class Findings {
     /** Notes that a step has happened on one side only, and not because of the edit. */
     void doubt(Step step, Reason reason) {
         if (step.writes()) {
-            doubtful.putIfAbsent(step.row().in(model), reason);
+            doubtful.putIfAbsent(step.row(), reason);
         }
     }
 
@@ -124,7 +124,7 @@ final class Findings {
 
     /** Notes that the values of a write may come from an answer that nobody has given. */
     void madeUp(Step write) {
-        madeUp.add(write.row().in(model));
+        madeUp.add(write.row());
     }
 
     boolean isMadeUp(Row row) {

@@ -7,14 +7,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
-import kontor.kernel.model.Model;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Pairs the steps of a run in the copy with those of its recorded twin. An edit may add, remove and reorder steps, so indexes do not count. */
 final class Pairing {
-    private final Model model;
     private final List<StepRecord> unpaired;
     private final Map<Integer, Pair> pairs = new HashMap<>();
 
@@ -26,8 +24,7 @@ final class Pairing {
         }
     }
 
-    Pairing(Model model, List<StepRecord> recorded) {
-        this.model = model;
+    Pairing(List<StepRecord> recorded) {
         this.unpaired = new ArrayList<>(
                 recorded.stream().filter(step -> isCompared(StepKind.of(step))).toList());
     }
@@ -65,15 +62,9 @@ final class Pairing {
         return null;
     }
 
-    private boolean isAlike(Step recorded, Step step) {
-        if (recorded.kind() != step.kind()) {
-            return false;
-        }
-        if (step.writes() || step.readsEntity()) {
-            return recorded.row().in(model).equals(step.row());
-        }
-        var verb = step.sends() ? model.verb(recorded.target()) : null;
-        return step.target().equals(verb == null ? recorded.target() : verb.name())
+    private static boolean isAlike(Step recorded, Step step) {
+        return recorded.kind() == step.kind()
+                && recorded.target().equals(step.target())
                 && recorded.template().equals(step.template());
     }
 

@@ -87,15 +87,16 @@ final class Recording implements AutoCloseable {
         }
     }
 
-    /** Takes note of a run, and returns it as it was at the end of the period. */
-    OpenRun noted(OpenRun whole) {
+    /** Takes note of a run, and returns it as it was at the end of the period, in the names of the edited code. */
+    OpenRun noted(OpenRun recorded) {
+        var whole = recorded.inNamesOf(model);
         var run = whole.run();
         listeners.add(whole.message().type() + APART + model.firstNameOf(run.rule()));
         releases.add(run.release().id());
         whole.steps().stream()
                 .map(Step::of)
                 .filter(Step::writes)
-                .map(step -> step.row().in(model))
+                .map(Step::row)
                 .forEach(row -> written.computeIfAbsent(row.noun(), _ -> new HashSet<>())
                         .add(row.id()));
         var steps = whole.steps().stream()

@@ -9,6 +9,7 @@ import kontor.kernel.guard.Fence;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
@@ -47,7 +48,7 @@ final class Trace implements Guide {
         this.rule = rule;
         this.twin = twin;
         this.standing = standing;
-        this.pairing = new Pairing(comparison.model, twin == null ? List.of() : twin.steps());
+        this.pairing = new Pairing(twin == null ? List.of() : twin.steps());
         this.isCounted = Rules.isUpkeep(run.rule());
         if (standing.isAffected()) {
             findings.reach(run.type());
@@ -70,8 +71,8 @@ final class Trace implements Guide {
     private void judge(Pair pair) {
         var step = pair.step();
         var recorded = pair.recorded();
-        if (step.kind() == StepKind.PAYLOADS && recorded == null) {
-            inputDiffers(findings.hasReachedType(run.type()));
+        if (recorded == null && twin != null && isMerged(twin.run())) {
+            groupingDiffers();
         }
         if (!pair.isSame()) {
             deviates(recorded == null ? null : Step.of(recorded), step);
@@ -138,6 +139,16 @@ final class Trace implements Guide {
         standing = isExplained || standing.isAffected() ? standing.affected() : standing.doubted(Reason.RACE);
     }
 
+    private void groupingDiffers() {
+        inputDiffers(comparison.explainsGrouping(run, twin));
+    }
+
+    /** Whether a debounce or a batch has let another run act in this one's place. */
+    private static boolean isMerged(RunRecord run) {
+        var result = run.result();
+        return result != null && result.size() == 1 && (result.has("supersededBy") || result.has("batchedInto"));
+    }
+
     @Override
     public @Nullable StepRecord recorded() {
         if (current == null || !current.isSame()) {
@@ -177,7 +188,7 @@ final class Trace implements Guide {
         if (isTimed ? standing.isShifted() : findings.hasReached(step) || step.kind() == StepKind.PAYLOADS) {
             var own = action.get();
             if (!isSame(own, recorded)) {
-                inputDiffers(step.kind() != StepKind.PAYLOADS || findings.hasReachedType(run.type()));
+                inputDiffers(step.kind() != StepKind.PAYLOADS || comparison.explainsGrouping(run, twin));
             }
             return own;
         }
@@ -215,10 +226,13 @@ final class Trace implements Guide {
     }
 
     // The id and the stamp of an awaited message are those of the copy.
-    private static Outcome content(Step step, Outcome outcome) {
-        return step.kind() == StepKind.NEXT && outcome instanceof Outcome.Done(var found)
-                ? new Outcome.Done(found.path("data"))
-                : outcome;
+    private Outcome content(Step step, Outcome outcome) {
+        if (step.kind() != StepKind.NEXT || !(outcome instanceof Outcome.Done(var found))) {
+            return outcome;
+        }
+        var verb = comparison.model.verb(found.path("type").asText(step.target()));
+        var data = found.path("data");
+        return new Outcome.Done(verb == null || !data.isObject() ? data : Translation.known(verb.shape(), data));
     }
 
     /** Returns the time at which the twin has continued after a step, as long as the edit has not moved the run. */
@@ -238,6 +252,9 @@ final class Trace implements Guide {
             standing = standing.doubted(Reason.OPERATED);
         }
         if (now.state().ended()) {
+            if (isMerged(now) && !pairing.unpaired().isEmpty()) {
+                groupingDiffers();
+            }
             close();
             compareEnd(now);
         }
@@ -246,9 +263,6 @@ final class Trace implements Guide {
     /** Judges the recorded steps that the run has not taken. */
     void close() {
         for (var step : pairing.unpaired()) {
-            if (StepKind.PAYLOADS.is(step)) {
-                inputDiffers(findings.hasReachedType(run.type()));
-            }
             deviates(Step.of(step), null);
             if (standing.doubt() == null) {
                 comparison.omit(Recording.cause(run.id(), step.index()), rule);
