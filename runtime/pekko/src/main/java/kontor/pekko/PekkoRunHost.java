@@ -323,7 +323,8 @@ final class PekkoRunHost implements RunHost {
         if (isNew && node.models().isCurrent(model)) {
             var creation = reservation.decide(
                     new EntityWrites(model, node.stamps(), localShard.shard(), localShard.epoch()), clock());
-            if (creation.claims().stream().allMatch(this::succeeds) && node.models().isCurrent(model)) {
+            if (creation.claims().stream().allMatch(this::succeeds)
+                    && node.models().isCurrent(model)) {
                 return creation.complete();
             }
         }

@@ -11,6 +11,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -35,15 +38,25 @@ final class JsonText {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
+    /** The builders that are not in use. Growing a new one takes three times the bytes of its text, and each run has a new thread. */
+    private static final Queue<StringBuilder> IDLE = new ConcurrentLinkedQueue<>();
+
+    private static final int MAX_IDLE_CHARS = 64 * 1024;
+
     private JsonText() {}
 
     static String of(JsonMapper mapper, JsonNode node) {
         if (isLong(node)) {
             return Long.toString(node.longValue());
         }
-        var text = new StringBuilder(64);
+        var text = Objects.requireNonNullElseGet(IDLE.poll(), StringBuilder::new);
         write(mapper, node, text, 0);
-        return text.toString();
+        var written = text.toString();
+        if (text.capacity() <= MAX_IDLE_CHARS) {
+            text.setLength(0);
+            IDLE.add(text);
+        }
+        return written;
     }
 
     private static void write(JsonMapper mapper, JsonNode node, StringBuilder text, int depth) {

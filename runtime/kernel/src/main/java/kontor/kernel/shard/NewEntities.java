@@ -1,11 +1,10 @@
 package kontor.kernel.shard;
 
-import kontor.kernel.port.Store;
-import java.util.List;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -20,6 +19,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import org.jspecify.annotations.Nullable;

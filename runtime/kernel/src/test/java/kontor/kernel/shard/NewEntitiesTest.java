@@ -3,12 +3,6 @@ package kontor.kernel.shard;
 import static kontor.kernel.words.Warehouse.ITEM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import kontor.sdk.words.Noun;
-import kontor.sdk.Unique;
-import kontor.kernel.model.Shapes;
-import kontor.kernel.model.NounModel;
-import kontor.kernel.model.Json;
-import kontor.kernel.entity.UniqueValues;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,12 +11,18 @@ import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.LogicalClock;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shapes;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.words.Warehouse;
+import kontor.sdk.Unique;
+import kontor.sdk.words.Noun;
 import org.junit.jupiter.api.Test;
 
 /** An entity has one writer: the run that creates it, or its actor. */
@@ -73,7 +73,8 @@ class NewEntitiesTest {
     void soDoesOneThatIsAskedAboutAClaimOfTheCreation() {
         var badge = new NounModel("Badge", new Noun<>("Badge", Badge.class), Shapes.struct(Badge.class), false, "test");
         var create = new EntityCommand.Create(Json.object().put("id", "b1").put("number", "7"));
-        var creation = entities.reserve(new EntityRequest(badge, "b1", create, NEXT_STEP, true, Cause.UNKNOWN, 1, NOW, false))
+        var creation = entities.reserve(
+                        new EntityRequest(badge, "b1", create, NEXT_STEP, true, Cause.UNKNOWN, 1, NOW, false))
                 .decide(writes, NOW);
         assertThat(creation.claims())
                 .containsExactly(UniqueValues.claim(badge, "b1", new UniqueValues.Value("number", "7"), 1, 1));

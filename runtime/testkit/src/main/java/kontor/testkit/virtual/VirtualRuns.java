@@ -1,6 +1,5 @@
 package kontor.testkit.virtual;
 
-import kontor.kernel.shard.NewEntities;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,6 +24,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.NewEntities;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;

@@ -94,7 +94,10 @@ public final class ImportRoutes {
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
             var look = Futures.await(looks.get(i));
-            var before = look.keys().stream().map(latest::get).filter(Objects::nonNull).toArray(CompletableFuture[]::new);
+            var before = look.keys().stream()
+                    .map(latest::get)
+                    .filter(Objects::nonNull)
+                    .toArray(CompletableFuture[]::new);
             var compared = before.length == 0 ? look.compared() : null;
             var outcome = CompletableFuture.allOf(before).thenApplyAsync(_ -> importer.outcome(row, compared), THREADS);
             look.keys().forEach(key -> latest.put(key, outcome));

@@ -204,8 +204,7 @@ public final class LogWriter {
     }
 
     /** Applies the writes that are not refused. Returns false if one was refused halfway, so that the batch must be applied again. */
-    private boolean apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals)
-            throws SQLException {
+    private boolean apply(List<PendingWrite> batch, Map<PendingWrite, RuntimeException> refusals) throws SQLException {
         transaction.open();
         statements.clear();
         db.recordInto(statements);
