@@ -159,6 +159,16 @@ class BacktestTest {
     }
 
     @Test
+    void aNewFetchIsADifferenceAndWhatFollowsItIsUnknown() {
+        var fetch = "api.fetch(kontor.sdk.api.FetchRequest.get(\"https://books.example\")); var bill = db.update";
+
+        var report = report(yard.edit("var bill = db.update", fetch).jar(folder), 1);
+
+        assertThat(differences(report)).containsExactly("Yard.settle call +1 -0 ~0");
+        assertThat(report.get("notReproduced").findValuesAsText("reason")).containsOnly("unanswered");
+    }
+
+    @Test
     void aCallOutsideAStepIsStoppedAndItsRunsAreNotReproduced() throws IOException {
         long posted = Files.size(ledger);
 

@@ -94,6 +94,22 @@ class ForecastTest {
     }
 
     @Test
+    void aFetchIsCountedAndIsNoFailure() throws IOException, InterruptedException {
+        var fetching = yard.edit(
+                "sleep(days(7));",
+                "sleep(days(7)); api.fetch(kontor.sdk.api.FetchRequest.get(\"https://crm.example\"));");
+        try (var other = new Stage(Files.createDirectory(folder.resolve("fetching")), fetching)) {
+            book(other.operator());
+
+            var report = forecast("--url", other.operator().url());
+
+            assertThat(busyDays(other.operator(), report)).isEqualTo(Map.of(7L, "0 2 0", 20L, "2 0 0"));
+            assertThat(report.get("failures")).isEmpty();
+            assertThat(report.get("notes").toString()).contains("Yard.remind: 2 of its runs are counted only up to");
+        }
+    }
+
+    @Test
     void aSubjectGetsItsOwnFutureInOrder() {
         var report = forecast("--url", stage.operator().url(), "--subject", "r-1");
 

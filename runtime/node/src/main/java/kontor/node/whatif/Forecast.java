@@ -42,6 +42,7 @@ public final class Forecast implements Copy.Script {
     private final Map<LocalDate, Map<String, Tally>> days = new TreeMap<>();
     private final List<ForecastReport.Effect> next = new ArrayList<>();
     private final Map<String, ForecastReport.Failure> failures = new TreeMap<>();
+    private final Map<String, Long> unanswered = new TreeMap<>();
     private final Instant from;
     private final Instant until;
     private final List<String> notes = new ArrayList<>();
@@ -87,6 +88,8 @@ public final class Forecast implements Copy.Script {
         var forecast = new Forecast(production, release, days, subject, progress);
         forecast.copy.advanceTo(forecast.until);
         fence.stopped().forEach(call -> forecast.notes.add(call + " is called outside a step, and was stopped"));
+        forecast.unanswered.forEach((rule, count) -> forecast.notes.add(
+                rule + ": " + count + " of its runs are counted only up to a call whose answer cannot be made up"));
         return forecast.report();
     }
 
@@ -118,6 +121,7 @@ public final class Forecast implements Copy.Script {
         final String rule;
         private int counted = -1;
         private boolean counts;
+        private boolean isCutShort;
 
         Follower(RunRecord run, String rule) {
             this.run = run;
@@ -125,7 +129,8 @@ public final class Forecast implements Copy.Script {
         }
 
         boolean concerns(@Nullable String id) {
-            return !Rules.isUpkeep(run.rule())
+            return !isCutShort
+                    && !Rules.isUpkeep(run.rule())
                     && (subject == null || subject.equals(id) || concerned.contains(run.id()));
         }
 
@@ -145,6 +150,14 @@ public final class Forecast implements Copy.Script {
         @Override
         public void assumes() {
             assumed += counts ? 1 : 0;
+        }
+
+        @Override
+        public void lacksAnswer() {
+            isCutShort = true;
+            if (counts) {
+                unanswered.merge(rule, 1L, Long::sum);
+            }
         }
     }
 

@@ -22,4 +22,7 @@ interface Guide {
 
     /** Reports that the current step gets an answer that nobody has given. */
     void assumes();
+
+    /** Reports that no answer can be made up for the current step, so the run cannot go on as it would. */
+    void lacksAnswer();
 }

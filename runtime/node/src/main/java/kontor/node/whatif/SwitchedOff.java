@@ -22,6 +22,7 @@ import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.testkit.StandIns;
 import kontor.testkit.virtual.Outside;
@@ -117,16 +118,28 @@ final class SwitchedOff implements Outside {
         public JsonNode call(Witness.Call call) throws IOException {
             var recorded = guide.recorded();
             if (recorded == null) {
-                if (Objects.requireNonNull(step).isCall()) {
-                    guide.assumes();
-                }
-                return SwitchedOff.this.call(call);
+                return standIn(call);
             }
             return switch (recorded.outcome()) {
                 case Outcome.Done(var value) -> value;
                 case Outcome.Refused refused -> throw refused.thrown();
                 case null -> throw new IOException("it has not succeeded in production");
             };
+        }
+
+        private JsonNode standIn(Witness.Call call) {
+            try {
+                var answer = SwitchedOff.this.call(call);
+                if (Objects.requireNonNull(step).isCall()) {
+                    guide.assumes();
+                }
+                return answer;
+            } catch (KontorException e) {
+                if (Code.INCOMPLETE_CALL.is(e.code())) {
+                    guide.lacksAnswer();
+                }
+                throw e;
+            }
         }
 
         @Override

@@ -167,6 +167,12 @@ final class Trace implements Guide {
         countAssumption();
     }
 
+    @Override
+    public void lacksAnswer() {
+        standing = standing.doubted(Reason.UNANSWERED);
+        var _ = isDifference(false);
+    }
+
     private void countAssumption() {
         if (current != null && current.step().index() != lastAssumed && standing.doubt() == null) {
             lastAssumed = current.step().index();
