@@ -33,7 +33,7 @@ final class Failover {
 
     static void run(Session session, Table table) {
         var sizes = session.options.nodes.isEmpty() ? List.of(USUAL_NODES) : session.options.nodes;
-        var businesses = List.of(session.sources.example("vocabulary"), session.sources.example("saas"));
+        var businesses = session.example("saas");
         try (var stores = new Stores(session)) {
             for (var store : session.options.sharedStores()) {
                 for (int size : sizes) {

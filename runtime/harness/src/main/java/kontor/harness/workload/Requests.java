@@ -73,15 +73,11 @@ final class Requests {
     }
 
     static void signup(Session session, Table table) {
-        signUp(session, table, example(session, "saas"), Contender::signup);
+        signUp(session, table, session.example("saas"), Contender::signup);
     }
 
     static void smallSignup(Session session, Table table) {
         signUp(session, table, List.of(session.sources.benchJar()), Contender::smallSignup);
-    }
-
-    private static List<Path> example(Session session, String name) {
-        return List.of(session.sources.example("vocabulary"), session.sources.example(name));
     }
 
     private static void signUp(Session session, Table table, List<Path> businesses, Function<Contender, Job> job) {
@@ -99,7 +95,7 @@ final class Requests {
     static void api(Session session, Table table) {
         try (var lineup = new Lineup(session)) {
             var drivers = session.builds().stream()
-                    .map(build -> lineup.node(build, example(session, "apifirst"), lineup.folder(build.name())))
+                    .map(build -> lineup.node(build, session.example("apifirst"), lineup.folder(build.name())))
                     .map(kontor -> new Driver(session, kontor, kontor.api()))
                     .toList();
             measure(session, table, "", drivers);

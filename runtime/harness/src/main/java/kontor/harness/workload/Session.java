@@ -2,6 +2,7 @@ package kontor.harness.workload;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import kontor.harness.report.Plot;
 import kontor.harness.report.Report;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
+import kontor.harness.system.BenchException;
 import kontor.harness.system.Folders;
 import kontor.harness.system.Scratch;
 
@@ -78,6 +80,21 @@ public final class Session implements AutoCloseable {
             }
         }
         return builds;
+    }
+
+    /** The jars of an example for all builds. An older installation may not run today's, so its own are taken. */
+    List<Path> example(String name) {
+        return List.of(exampleJar("vocabulary"), exampleJar(name));
+    }
+
+    private Path exampleJar(String name) {
+        var folder = builds().getLast().origin().resolve("business-examples/" + name);
+        return Files.isDirectory(folder)
+                ? Folders.tree(folder).stream()
+                        .filter(file -> file.toString().endsWith(".jar"))
+                        .findFirst()
+                        .orElseThrow(() -> BenchException.missing(folder + " has no jar"))
+                : sources.example(name);
     }
 
     private Build build(String name, Path origin, List<String> jvm) {
