@@ -333,10 +333,9 @@ final class PekkoRunHost implements RunHost {
     }
 
     private boolean succeeds(Store.Claim claim) {
-        return node.store()
-                .claim(claim)
+        return CompletableFuture.completedFuture(claim)
+                .thenCompose(node.store()::claim)
                 .handle((owner, failure) -> failure == null && owner.isEmpty())
-                .toCompletableFuture()
                 .completeOnTimeout(false, node.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
