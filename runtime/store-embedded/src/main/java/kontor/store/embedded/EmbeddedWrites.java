@@ -9,6 +9,7 @@ import kontor.kernel.port.WriteSizes;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.schema.NounCatalog;
+import kontor.store.embedded.table.EncodedWrite;
 import kontor.store.embedded.table.SqliteRowAccess;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,9 @@ record EmbeddedWrites(LogWriter writer, NounCatalog nouns) implements ShardWrite
 
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
+        var encoded = new EncodedWrite(write);
         return writer.submit(
-                List.of(tables -> SqliteRowAccess.apply(write, tables, nouns, shard)), WriteSizes.of(write));
+                List.of(tables -> SqliteRowAccess.apply(encoded, tables, nouns, shard)), WriteSizes.of(write));
     }
 
     @Override

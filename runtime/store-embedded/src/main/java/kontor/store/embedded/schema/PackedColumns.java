@@ -23,12 +23,7 @@ public final class PackedColumns {
 
     private PackedColumns() {}
 
-    /** Returns the value to bind for the JSON of a message or an event. */
-    public static Object json(String text, Deflation deflation) {
-        return text.length() < LONG_BYTES ? text : json(text, deflation, Deflation.NO_BASE);
-    }
-
-    /** Returns the value to bind for JSON that is likely to repeat its base. */
+    /** Returns the value to bind for long JSON, which may repeat its base. */
     public static Object json(String text, Deflation deflation, byte[] base) {
         return text.length() > MAX_BYTES ? text : deflation.deflate(text.getBytes(StandardCharsets.UTF_8), base);
     }

@@ -18,7 +18,6 @@ import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
-import kontor.store.packed.Deflation;
 import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
@@ -34,12 +33,11 @@ public final class EntityTable {
         }
     };
     private final Map<Integer, Long> lastRows = new HashMap<>();
-    private final Deflation deflation;
+    private final RecentRows<String> longChanges = new RecentRows<>(String::length);
     private long last;
 
-    EntityTable(SqlConnection db, Deflation deflation) throws SQLException {
+    EntityTable(SqlConnection db) throws SQLException {
         this.db = db;
-        this.deflation = deflation;
         load();
     }
 
@@ -69,6 +67,7 @@ public final class EntityTable {
     void load() throws SQLException {
         heads.clear();
         lastRows.clear();
+        longChanges.clear();
         last = db.number("SELECT coalesce(max(event), 0) FROM k_event");
     }
 
@@ -77,13 +76,14 @@ public final class EntityTable {
     }
 
     /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
-    Appended apply(SqliteNounTable table, Stored stored, boolean overwritten, VectorTable vectors) throws SQLException {
+    Appended apply(
+            SqliteNounTable table, Stored stored, EncodedWrite.Value change, boolean overwritten, VectorTable vectors)
+            throws SQLException {
         var key = new Key(table.number(), stored.id());
         var event = stored.event();
         var head = event.version() == 1 ? Head.NONE : head(table, key);
         long row = head.version() == 0 ? nextRow(table) : head.row();
-        var change = Json.text(event.change());
-        long number = append(table.number(), row, head, event, change);
+        long number = append(table.number(), row, head, event, change.stored());
         if (!overwritten) {
             write(table, stored, row, number);
         }
@@ -91,7 +91,23 @@ public final class EntityTable {
         if (event.kind() == Kind.DELETED) {
             vectors.drop(table, row, event.version());
         }
-        return new Appended(event, number, change);
+        var appended = new Appended(event, number, change.text());
+        if (appended.isLong()) {
+            longChanges.put(number, change.text());
+        }
+        return appended;
+    }
+
+    /** Returns the change of a long event, as a value of its column; null if the event is missing. */
+    @Nullable
+    Object change(long event) throws SQLException {
+        var recent = longChanges.get(event);
+        return recent == null ? readChange(db, event) : recent;
+    }
+
+    static @Nullable Object readChange(SqlConnection db, long event) throws SQLException {
+        return db.first("SELECT change FROM k_event WHERE event = ?", row -> row.getObject(1), event)
+                .orElse(null);
     }
 
     private Head head(SqliteNounTable table, Key key) throws SQLException {
@@ -113,7 +129,7 @@ public final class EntityTable {
         return next;
     }
 
-    private long append(int noun, long row, Head head, EntityEvent event, String change) throws SQLException {
+    private long append(int noun, long row, Head head, EntityEvent event, Object change) throws SQLException {
         long number = last + 1;
         db.update(
                 "INSERT INTO k_event(event, noun, entity, version, time, kind, change, cause, run, step, request, hash,"
@@ -124,7 +140,7 @@ public final class EntityTable {
                 event.version(),
                 TimeColumns.of(event.time()),
                 event.kind().word(),
-                PackedColumns.json(change, deflation),
+                change,
                 PackedColumns.cause(event.cause(), event.key().run()),
                 event.key().run(),
                 event.key().step(),

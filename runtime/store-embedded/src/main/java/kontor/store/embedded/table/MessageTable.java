@@ -3,7 +3,6 @@ package kontor.store.embedded.table;
 import java.sql.SQLException;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.PackedColumns;
@@ -11,22 +10,18 @@ import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.Deflation;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the message log. */
 final class MessageTable {
 
     private final SqlConnection db;
     private final int shards;
-    private final Deflation deflation;
+    private final RecentRows<String> recentData = new RecentRows<>(String::length);
 
     private long last;
     private long latest = Long.MIN_VALUE;
-    /** The data of the last message, if this process has written it. */
-    private @Nullable String lastData;
 
-    MessageTable(SqlConnection db, int shards, Deflation deflation) throws SQLException {
-        this.deflation = deflation;
+    MessageTable(SqlConnection db, int shards) throws SQLException {
         this.db = db;
         this.shards = shards;
         load();
@@ -34,7 +29,7 @@ final class MessageTable {
 
     /** Reads the end of the message log, at startup and after a rollback. */
     void load() throws SQLException {
-        lastData = null;
+        recentData.clear();
         last = db.number("SELECT coalesce(max(position), 0) FROM k_message");
         latest = db.first(
                         "SELECT max(accepted) FROM k_message WHERE position >= ? AND typeof(accepted) = 'integer'",
@@ -49,8 +44,8 @@ final class MessageTable {
     }
 
     /** Appends a message that an entity's write caused. It belongs to its subject's shard, whichever shard wrote it. */
-    void appendCaused(Message message, boolean pending) throws SQLException {
-        append(message, Ids.shard(message.subject(), shards), pending, 0, 0);
+    void appendCaused(Message message, EncodedWrite.Value data, boolean pending) throws SQLException {
+        append(message, data, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
     /** Appends such a message that has no runs, and takes its data, hash and cause from the event with this number. */
@@ -69,12 +64,12 @@ final class MessageTable {
                 message.depth(),
                 JsonColumns.reply(message.replyTo()),
                 event);
-        appended(message, added, null);
+        appended(message, added);
     }
 
     /** Appends a message, and returns its position. Refused with KON-3009 if its source and id are taken. */
-    long append(Message message, int shard, boolean pending, long firstRun, int runs) throws SQLException {
-        var data = Json.text(message.data());
+    long append(Message message, EncodedWrite.Value data, int shard, boolean pending, long firstRun, int runs)
+            throws SQLException {
         long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
                         + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
@@ -87,7 +82,7 @@ final class MessageTable {
                 shard,
                 TimeColumns.of(message.time()),
                 TimeColumns.of(message.accepted()),
-                PackedColumns.json(data, deflation),
+                data.stored(),
                 PackedColumns.hash(message.hash()),
                 PackedColumns.cause(message.cause(), message.id()),
                 message.depth(),
@@ -95,23 +90,26 @@ final class MessageTable {
                 pending ? 1 : null,
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs);
-        return appended(message, added, data);
+        appended(message, added);
+        if (pending || runs > 0) {
+            recentData.put(last, data.text());
+        }
+        return last;
     }
 
-    private long appended(Message message, long added, @Nullable String data) throws SQLException {
+    private void appended(Message message, long added) throws SQLException {
         if (added == 0) {
             throw WriteConflicts.identity(message.source(), message.id());
         }
         last++;
-        lastData = data;
         updateBlock(last, TimeColumns.clampedNanos(message.accepted()));
-        return last;
     }
 
     /** Returns the data of a message with runs, in UTF-8. */
     byte[] data(long position) throws SQLException {
-        Object stored = position == last && lastData != null
-                ? lastData
+        var recent = recentData.get(position);
+        Object stored = recent != null
+                ? recent
                 : db.first("SELECT data FROM k_message WHERE position = ?", row -> row.getObject(1), position)
                         .orElseThrow();
         return PackedColumns.utf8(stored, Deflation.NO_BASE);

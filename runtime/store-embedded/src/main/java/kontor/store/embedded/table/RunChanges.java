@@ -6,11 +6,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.StepRecord;
 import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.packed.Deflation;
 import kontor.store.packed.StepText;
@@ -50,9 +50,8 @@ final class RunChanges {
         of(run.id()).run = run;
     }
 
-    void put(String run, Collection<StepRecord> steps) {
-        var change = of(run);
-        steps.forEach(step -> change.steps.add(StepText.of(step)));
+    void put(String run, StepText step) {
+        of(run).steps.add(step);
     }
 
     private Change of(String run) {
@@ -67,7 +66,14 @@ final class RunChanges {
 
     private void write(RunTable.Known known, Change change) throws SQLException {
         var run = change.run;
-        var packed = run != null && run.state().ended() ? pack(known, change) : null;
+        var recent = change.isNew ? new TreeMap<Integer, StepText>() : tables.stepRows.take(known.row());
+        boolean mayHaveRows = recent == null || !recent.isEmpty();
+        boolean ends = run != null && run.state().ended();
+        var steps = recent == null && ends ? readSteps(known) : recent;
+        if (steps != null) {
+            change.steps.forEach(step -> steps.put(step.index(), step));
+        }
+        var packed = ends && steps != null ? pack(known, steps.values()) : null;
         if (run != null && change.isNew) {
             tables.runs.insert(known, run, change.message, result(run, known), packed);
         } else if (run != null) {
@@ -75,22 +81,26 @@ final class RunChanges {
         }
         if (packed == null) {
             RunSteps.putRows(tables.db, known.row(), change.steps);
-        } else if (!change.isNew) {
+        } else if (mayHaveRows) {
             RunSteps.deleteRows(tables.db, known.row());
+        }
+        if (!ends && steps != null) {
+            tables.stepRows.put(known.row(), steps);
         }
     }
 
-    /** Returns all steps of the run, packed; null if it has none, or too many bytes. */
-    private byte @Nullable [] pack(RunTable.Known known, Change change) throws SQLException {
+    /** Returns the stored steps of a run; null if they are too large to be packed. */
+    private @Nullable NavigableMap<Integer, StepText> readSteps(RunTable.Known known) throws SQLException {
         var steps = known.hasPackedSteps() ? RunSteps.packed(tables.db, known.row()) : new TreeMap<Integer, StepText>();
-        if (!change.isNew && !RunSteps.addRows(tables.db, known.row(), steps)) {
-            return null;
-        }
-        change.steps.forEach(step -> steps.put(step.index(), step));
-        long size = steps.values().stream().mapToLong(StepText::size).sum();
+        return RunSteps.addRows(tables.db, known.row(), steps) ? steps : null;
+    }
+
+    /** Returns null if the run has no steps, or too many bytes. */
+    private byte @Nullable [] pack(RunTable.Known known, Collection<StepText> steps) throws SQLException {
+        int size = RunSteps.size(steps);
         return size == 0 || size > PackedColumns.MAX_BYTES
                 ? null
-                : RunSteps.pack(tables, steps.values(), known.message(), known.longEvents());
+                : RunSteps.pack(tables, steps, known.message(), known.longEvents());
     }
 
     // The answer to a command often repeats it.

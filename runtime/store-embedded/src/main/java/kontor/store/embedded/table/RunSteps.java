@@ -75,6 +75,14 @@ public final class RunSteps {
         return size[0] <= PackedColumns.MAX_BYTES;
     }
 
+    static int size(Collection<StepText> steps) {
+        long sum = 0;
+        for (var step : steps) {
+            sum += step.size();
+        }
+        return Math.clamp(sum, 0, Integer.MAX_VALUE);
+    }
+
     static void putRows(SqlConnection db, long run, Collection<StepText> steps) throws SQLException {
         for (var step : steps) {
             db.update(
@@ -100,12 +108,12 @@ public final class RunSteps {
     /** Returns the value of the column {@code steps}, for a run of the message at that position. */
     static byte[] pack(WriterTables tables, Collection<StepText> steps, long message, List<Long> events)
             throws SQLException {
-        var plain = new Packer(steps.stream().mapToInt(StepText::size).sum());
+        var plain = new Packer(size(steps));
         steps.forEach(step -> step.write(plain));
         var bytes = plain.bytes();
         var base = bytes.length < Deflation.WORTHWHILE_BYTES
                 ? Deflation.NO_BASE
-                : base(tables.db, tables.messages.data(message), events);
+                : base(tables.messages.data(message), events, tables.entities::change);
         var deflated = tables.deflation.deflate(bytes, base);
         var out = new Packer(deflated.length + 32).number(events.size());
         events.forEach(out::number);
@@ -118,14 +126,22 @@ public final class RunSteps {
         for (int left = in.integer(); left > 0; left--) {
             events.add(in.number());
         }
-        return new Unpacker(Deflation.inflate(in.rest(), base(db, data, events)));
+        return new Unpacker(
+                Deflation.inflate(in.rest(), base(data, events, event -> EntityTable.readChange(db, event))));
     }
 
-    private static byte[] base(SqlConnection db, byte[] data, List<Long> events) throws SQLException {
+    private interface Changes {
+        @Nullable
+        Object of(long event) throws SQLException;
+    }
+
+    private static byte[] base(byte[] data, List<Long> events, Changes changes) throws SQLException {
         var values = new ArrayList<>(List.of(data));
         for (long event : events) {
-            db.first("SELECT change FROM k_event WHERE event = ?", row -> row.getObject(1), event)
-                    .ifPresent(change -> values.add(PackedColumns.utf8(change, Deflation.NO_BASE)));
+            var change = changes.of(event);
+            if (change != null) {
+                values.add(PackedColumns.utf8(change, Deflation.NO_BASE));
+            }
         }
         var base = new ByteArrayOutputStream(data.length);
         values.forEach(value -> base.write(value, 0, Math.min(value.length, BASE_BYTES_OF_A_VALUE)));

@@ -7,7 +7,6 @@ import java.util.List;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
-import kontor.kernel.port.Write;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.RowChanges;
 import kontor.kernel.rows.StoredSchedule;
@@ -30,10 +29,12 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     private final SqlConnection db;
     private final NounCatalog nouns;
     private final int shard;
+    private final EncodedWrite encoded;
     private final RunChanges runs;
     private EntityTable.@Nullable Appended lastEvent;
 
-    private SqliteRowAccess(WriterTables tables, NounCatalog nouns, int shard) {
+    private SqliteRowAccess(EncodedWrite encoded, WriterTables tables, NounCatalog nouns, int shard) {
+        this.encoded = encoded;
         this.tables = tables;
         this.db = tables.db;
         this.nouns = nouns;
@@ -42,9 +43,10 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     }
 
     /** Applies a write to the rows of its shard. */
-    public static void apply(Write write, WriterTables tables, NounCatalog nouns, int shard) throws SQLException {
-        var rows = new SqliteRowAccess(tables, nouns, shard);
-        RowChanges.apply(write, rows);
+    public static void apply(EncodedWrite encoded, WriterTables tables, NounCatalog nouns, int shard)
+            throws SQLException {
+        var rows = new SqliteRowAccess(encoded, tables, nouns, shard);
+        RowChanges.apply(encoded.write, rows);
         rows.runs.write();
     }
 
@@ -99,7 +101,9 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public @Nullable StepRecord step(String run, int index) throws SQLException {
-        var step = RunSteps.readOne(db, tables.runs.row(run), index);
+        long row = tables.runs.row(run);
+        var recent = tables.stepRows.get(row);
+        var step = recent == null ? RunSteps.readOne(db, row, index) : recent.get(index);
         return step == null ? null : step.parsed();
     }
 
@@ -123,7 +127,8 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     @Override
     public void putEntity(Stored stored, boolean overwritten) throws SQLException {
         var table = nouns.get(stored.noun());
-        var event = tables.entities.apply(table, stored, overwritten, tables.vectors);
+        var event = tables.entities.apply(
+                table, stored, encoded.value(stored.event().change()), overwritten, tables.vectors);
         if (event.isLong()) {
             tables.runs.hasWritten(stored.event().key().run(), event.number());
         }
@@ -137,14 +142,16 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
         if (!caused.pending() && lastEvent != null && lastEvent.holds(caused.message())) {
             tables.messages.appendDerived(caused.message(), lastEvent.number());
         } else {
-            tables.messages.appendCaused(caused.message(), caused.pending());
+            tables.messages.appendCaused(
+                    caused.message(), encoded.value(caused.message().data()), caused.pending());
         }
         tables.lag.touch(caused.message().id());
     }
 
     @Override
     public void addMessage(Message message, List<RunRecord> runs) throws SQLException {
-        long position = tables.messages.append(message, shard, false, tables.runs.nextRow(), runs.size());
+        long position = tables.messages.append(
+                message, encoded.value(message.data()), shard, false, tables.runs.nextRow(), runs.size());
         tables.lag.touch(message.id());
         insert(runs, position, message);
     }
@@ -181,7 +188,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public void putSteps(String run, Collection<StepRecord> steps) {
-        runs.put(run, steps);
+        steps.forEach(step -> runs.put(run, encoded.step(step)));
         tables.lag.touch(run);
     }
 
@@ -202,7 +209,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
                 shard,
                 posted.to(),
                 posted.sequence(),
-                JsonColumns.envelope(posted.envelope()));
+                encoded.envelope(posted));
     }
 
     @Override

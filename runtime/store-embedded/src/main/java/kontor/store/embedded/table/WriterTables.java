@@ -4,10 +4,12 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Consumer;
 import kontor.kernel.rows.RowAccess;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.Deflation;
+import kontor.store.packed.StepText;
 
 /** All tables on the writer's connection, with their caches. */
 public final class WriterTables {
@@ -17,6 +19,11 @@ public final class WriterTables {
     final EntityTable entities;
     final Map<Integer, RowAccess.Head> heads = new HashMap<>();
     final Deflation deflation = new Deflation();
+
+    /** All steps of open runs that have begun lately, by their indexes. They are also in {@code k_step}. */
+    final RecentRows<NavigableMap<Integer, StepText>> stepRows =
+            new RecentRows<>(steps -> RunSteps.size(steps.values()));
+
     public final TableLag lag;
     public final VectorTable vectors;
 
@@ -24,9 +31,9 @@ public final class WriterTables {
             SqlConnection db, int shards, TableLag lag, Consumer<List<VectorTable.VectorChange>> vectorListener)
             throws SQLException {
         this.db = db;
-        this.messages = new MessageTable(db, shards, deflation);
+        this.messages = new MessageTable(db, shards);
         this.runs = new RunTable(db);
-        this.entities = new EntityTable(db, deflation);
+        this.entities = new EntityTable(db);
         this.lag = lag;
         this.vectors = new VectorTable(db, vectorListener);
     }
@@ -43,6 +50,7 @@ public final class WriterTables {
         runs.load();
         entities.load();
         heads.clear();
+        stepRows.clear();
         lag.discardUnlogged();
     }
 }
