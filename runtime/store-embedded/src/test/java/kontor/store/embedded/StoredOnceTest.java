@@ -20,6 +20,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Json;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
@@ -82,6 +83,32 @@ final class StoredOnceTest {
             assertThat(got(store.run("run-1")).orElseThrow().steps().toString()).contains(TEXT);
             assertThat(got(store.message("c-1")).orElseThrow().message().data().toString())
                     .contains(TEXT);
+        }
+    }
+
+    @Test
+    void aRunEndsWithItsStepsAlsoIfTheWriterHasForgottenThemInARollback() {
+        int shard = (Ids.shard("x", SHARDS) + 1) % SHARDS;
+        var data = Json.object().put("text", TEXT);
+        var message = message("m-2", "Thing.asked", "y", data, 4);
+        var run = run("run-2", shard, message, RunState.RUNNING, null);
+        var kept = new StepRecord(0, "call", "mail", "h", data, new Outcome.Done(data), at(4), at(5), 1);
+        var lost = new StepRecord(1, "call", "mail", "h", data, null, at(5), null, 1);
+        var begun = List.<ShardEvent>of(
+                new ShardEvent.Accepted(message, List.of(run)), new ShardEvent.Stepped("run-2", List.of(kept)));
+        var refused = List.<ShardEvent>of(
+                new ShardEvent.Stepped("run-2", List.of(lost)), new ShardEvent.Accepted(message, List.of()));
+        var end = new ShardEvent.Moved(run.ended(RunState.COMPLETED, at(6), null, data));
+        try (var store = open()) {
+            got(store.write(new ShardRecord(shard, 1, 1, begun)));
+            assertThatThrownBy(() -> got(store.write(new ShardRecord(shard, 2, 1, refused))))
+                    .hasMessageContaining("m-2");
+
+            got(store.write(new ShardRecord(shard, 2, 1, List.of(end))));
+
+            var ended = got(store.run("run-2")).orElseThrow();
+            assertThat(ended.steps()).containsExactly(kept);
+            assertThat(ended.run().result()).isEqualTo(data);
         }
     }
 

@@ -2,7 +2,6 @@ package kontor.store.embedded.table;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,9 +25,9 @@ public final class EncodedWrite {
 
     final Write write;
 
-    private final Map<JsonNode, Value> values = new IdentityHashMap<>(4);
-    private final Map<StepRecord, StepText> steps = new IdentityHashMap<>(4);
-    private final Map<ShardEvent.Posted, String> envelopes = new IdentityHashMap<>(2);
+    private final IdentityHashMap<JsonNode, Value> values = new IdentityHashMap<>(4);
+    private final IdentityHashMap<StepRecord, StepText> steps = new IdentityHashMap<>(4);
+    private final IdentityHashMap<ShardEvent.Posted, String> envelopes = new IdentityHashMap<>(2);
 
     /** The data of a message or the change of an event: its text, and what is bound for it. */
     record Value(String text, Object stored) {}
