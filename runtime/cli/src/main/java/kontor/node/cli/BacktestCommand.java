@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.kernel.guard.Fence;
-import kontor.kernel.model.Json;
 import kontor.node.Businesses;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
@@ -21,7 +20,6 @@ import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.whatif.BacktestView;
 import kontor.node.cli.whatif.CorrectionFiles;
-import kontor.node.cli.whatif.HtmlPage;
 import kontor.node.cli.whatif.ReportFiles;
 import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
@@ -53,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor backtest --business new.jar --data data --since 2026-11-01 --until 2026-12-01 --html november.html",
             "  ./kontor backtest --business fixed.jar --since 7d --corrections fees.csv"
         })
-final class BacktestCommand extends NodeCommand {
+final class BacktestCommand extends WhatIfCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
@@ -71,9 +69,6 @@ final class BacktestCommand extends NodeCommand {
             converter = DayOrMoment.class,
             description = "The time before which the period ends; the present by default.")
     private @Nullable Instant until;
-
-    @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as one page with plots.")
-    private @Nullable Path html;
 
     @Option(
             names = "--corrections",
@@ -112,7 +107,7 @@ final class BacktestCommand extends NodeCommand {
         if (until != null && !until.isAfter(since)) {
             throw usage("--until is " + until + "; expected a time after " + since);
         }
-        ReportFiles.requireWritable(html);
+        requireWritablePage();
         ReportFiles.requireWritable(corrections);
         var rows = new ArrayList<Correction>();
         var report = Fenced.inCommand(fence -> {
@@ -127,7 +122,8 @@ final class BacktestCommand extends NodeCommand {
                             fence,
                             rows);
         });
-        show(report, rows);
+        show(report, BacktestView.of(report));
+        write(rows);
         return report.differences().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
@@ -151,16 +147,7 @@ final class BacktestCommand extends NodeCommand {
         return report;
     }
 
-    private void show(BacktestReport report, List<Correction> rows) {
-        var sections = BacktestView.of(report);
-        if (json()) {
-            printJson(Json.of(report));
-        } else {
-            sections.print(out());
-        }
-        if (html != null) {
-            ReportFiles.write(html, HtmlPage.of(sections));
-        }
+    private void write(List<Correction> rows) {
         if (corrections != null) {
             var stream = json() ? err() : out();
             CorrectionFiles.write(corrections, rows).forEach(line -> stream.println(Text.plain(line)));

@@ -1,15 +1,11 @@
 package kontor.node.cli;
 
-import java.nio.file.Path;
 import kontor.kernel.message.Wire;
-import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.whatif.ForecastView;
-import kontor.node.cli.whatif.HtmlPage;
-import kontor.node.cli.whatif.ReportFiles;
 import kontor.node.whatif.Fenced;
 import kontor.node.whatif.Forecast;
 import kontor.node.whatif.ForecastReport;
@@ -33,7 +29,7 @@ import picocli.CommandLine.Option;
             "  ./kontor forecast --data data --days 90 --html forecast.html",
             "  ./kontor forecast --subject ada@example.com"
         })
-final class ForecastCommand extends NodeCommand {
+final class ForecastCommand extends WhatIfCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
@@ -46,27 +42,16 @@ final class ForecastCommand extends NodeCommand {
             description = "Only the runs of this id, the runs that they cause, its writes and the mails to it.")
     private @Nullable String subject;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Also write the forecast as one page with plots.")
-    private @Nullable Path html;
-
     @Override
     int run(NodeClient client) {
         if (days < 1 || days > Forecast.MAX_DAYS) {
             throw usage("--days is " + days + "; expected 1 to " + Forecast.MAX_DAYS);
         }
-        ReportFiles.requireWritable(html);
+        requireWritablePage();
         var progress = Progress.logged(err());
         var report = usesStore(folder) ? ofStore(progress) : ofNode(client, progress);
         progress.clear();
-        var sections = ForecastView.of(report);
-        if (json()) {
-            printJson(Json.of(report));
-        } else {
-            sections.print(out());
-        }
-        if (html != null) {
-            ReportFiles.write(html, HtmlPage.of(sections));
-        }
+        show(report, ForecastView.of(report));
         return ExitCode.OK;
     }
 

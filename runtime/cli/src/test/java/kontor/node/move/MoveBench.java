@@ -7,22 +7,17 @@ import static kontor.testkit.contract.StoreFixtures.THING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
+import kontor.node.cli.MeasuredCommand;
 import kontor.node.config.NodeConfig;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.contract.StoreFixtures;
@@ -80,33 +75,8 @@ final class MoveBench {
     }
 
     private static void measure(Path from, Path to) {
-        var most = new AtomicLong();
-        try (var watch = Executors.newSingleThreadScheduledExecutor()) {
-            var _ = watch.scheduleWithFixedDelay(
-                    () -> most.accumulateAndGet(liveHeap(), Math::max), 0, 3, TimeUnit.SECONDS);
-            long began = System.nanoTime();
-            var used = processorTime();
-            var printed = kontor("move", "--conf", from.toString(), "--to", to.toString());
-            assertThat(printed.exit()).as(printed.err()).isZero();
-            System.err.printf(
-                    "move %s to %s: %.1f s, %d s of processor time, at most %d MB of live heap%n",
-                    from.getFileName(),
-                    to.getFileName(),
-                    (System.nanoTime() - began) / 1e9,
-                    processorTime().minus(used).toSeconds(),
-                    most.get() >> 20);
-        }
-    }
-
-    private static Duration processorTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-    }
-
-    private static long liveHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
+        var title = "move " + from.getFileName() + " to " + to.getFileName();
+        var printed = MeasuredCommand.run(title, 3, "move", "--conf", from.toString(), "--to", to.toString());
+        assertThat(printed.exit()).as(printed.err()).isZero();
     }
 }

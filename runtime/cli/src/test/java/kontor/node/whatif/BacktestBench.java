@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
+import kontor.node.cli.MeasuredCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -74,45 +69,20 @@ final class BacktestBench {
 
     private JsonNode measure(String name, Sources code) {
         var jar = code.jar(folder).toString();
-        var most = new AtomicLong();
-        try (var watch = Executors.newSingleThreadScheduledExecutor()) {
-            // A look at the heap collects all of it, which would take most of the time if it were frequent.
-            int seconds = Math.max(5, messages / 5_000);
-            var _ = watch.scheduleWithFixedDelay(
-                    () -> most.accumulateAndGet(liveHeap(), Math::max), 0, seconds, TimeUnit.SECONDS);
-            long began = System.nanoTime();
-            var used = processorTime();
-            var printed = kontor(
-                    "backtest",
-                    "--business",
-                    jar,
-                    "--data",
-                    folder.resolve("data").toString(),
-                    "--since",
-                    "1d",
-                    "--json");
-            System.err.printf(
-                    "backtest of %d messages with %s: %.1f s, %d s of processor time, at most %d MB of live heap%n",
-                    messages,
-                    name,
-                    (System.nanoTime() - began) / 1e9,
-                    processorTime().minus(used).toSeconds(),
-                    most.get() >> 20);
-            assertThat(printed.json().get("messages").asInt()).as(printed.err()).isGreaterThanOrEqualTo(messages);
-            assertThat(printed.json().get("notReproduced")).isEmpty();
-            return printed.json();
-        }
-    }
-
-    private static Duration processorTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
-    }
-
-    private static long liveHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                .sum();
+        var data = folder.resolve("data").toString();
+        var printed = MeasuredCommand.run(
+                "backtest of " + messages + " messages with " + name,
+                Math.max(5, messages / 5_000),
+                "backtest",
+                "--business",
+                jar,
+                "--data",
+                data,
+                "--since",
+                "1d",
+                "--json");
+        assertThat(printed.json().get("messages").asInt()).as(printed.err()).isGreaterThanOrEqualTo(messages);
+        assertThat(printed.json().get("notReproduced")).isEmpty();
+        return printed.json();
     }
 }
