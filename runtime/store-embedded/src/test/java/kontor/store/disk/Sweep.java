@@ -13,6 +13,7 @@ import kontor.store.disk.FailingDisk.Call;
 import kontor.store.disk.FailingDisk.Effect;
 import kontor.store.disk.FailingDisk.Ending;
 import kontor.store.disk.FailingDisk.Fault;
+import kontor.store.disk.Trial.Counted;
 import kontor.store.embedded.sqlite.SqliteLibrary;
 
 /** Counts the calls that a workload makes of its disk, and then runs a {@link Trial} with each of them failing. */
@@ -47,14 +48,19 @@ public final class Sweep {
     private void run(int sample) throws Exception {
         workload.prepare(Files.createDirectory(folder.resolve("prepared")));
         var trial = trial(Fault.NONE);
-        trial.live();
+        trial.live(Counted.FROM_THE_START);
         var faults = new ArrayList<Fault>();
         for (var call : Call.values()) {
             faults.addAll(faults(call, disk.calls(call), sample));
         }
         trial.survive(random);
         for (var fault : faults) {
-            run(fault);
+            run(fault, Counted.FROM_THE_START);
+        }
+        // The number of syncs varies with timing, so the last ones may have been missed.
+        int sync = 1;
+        while (run(new Fault(Call.SYNC, sync, false, Effect.DESTRUCTIVE), Counted.FROM_THE_CLOSING)) {
+            sync++;
         }
     }
 
@@ -75,10 +81,11 @@ public final class Sweep {
         return faults.subList(0, Math.min(sample, faults.size()));
     }
 
-    private void run(Fault fault) throws IOException {
+    /** Returns whether the call was made. */
+    private boolean run(Fault fault, Counted counted) throws IOException {
         var trial = trial(fault);
         try {
-            trial.live();
+            trial.live(counted);
             var outcome = trial.survive(random);
             // A timer can merge two commits, so that the last calls are not made.
             if (!disk.failure().isEmpty()) {
@@ -86,6 +93,7 @@ public final class Sweep {
                 Files.write(
                         folder.resolve("report"), List.of(line), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
+            return !disk.failure().isEmpty();
         } catch (Exception | AssertionError e) {
             throw new AssertionError(fault + " of " + disk.failure(), e);
         }

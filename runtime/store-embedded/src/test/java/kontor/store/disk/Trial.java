@@ -69,12 +69,22 @@ public final class Trial {
         return disk.hasUnsyncedPages(folder.resolve("data/kontor.db"));
     }
 
+    /** The moment from which the calls are numbered for the fault. */
+    enum Counted {
+        FROM_THE_START,
+        FROM_THE_CLOSING
+    }
+
     /** Starts the store, runs the workload and closes the store. */
-    void live() throws Exception {
+    void live(Counted counted) throws Exception {
         disk.watch(folder, workload.only());
-        disk.fail(fault);
+        disk.fail(counted == Counted.FROM_THE_START ? fault : Fault.NONE);
         start();
         workload.run(this);
+        if (counted == Counted.FROM_THE_CLOSING) {
+            disk.fail(new Fault(
+                    fault.call(), disk.calls(fault.call()) + fault.number(), fault.noSpace(), fault.effect()));
+        }
         try {
             store().close();
         } catch (KontorException e) {
