@@ -3,6 +3,7 @@ package kontor.node.whatif;
 import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,12 +114,45 @@ final class MovedClockNode implements AutoCloseable {
 
         private void advanceTo(Instant end) throws ReflectiveOperationException {
             for (var next = rest(end); next.isBefore(end); next = rest(end)) {
+                var due = dueAt(next);
                 if (next.isAfter(PekkoNode.CLOCK.instant())) {
                     setClock(next);
                 }
                 operator.write("POST", IDLE + "pause", "");
                 operator.write("POST", IDLE + "resume", "");
+                for (var schedule : due) {
+                    awaitTick(schedule, next);
+                }
             }
+        }
+
+        private List<JsonNode> dueAt(Instant time) {
+            return schedules().filter(one -> nextTick(one).equals(time)).toList();
+        }
+
+        // A schedule names its next tick by the clock, before the store has the one that is due.
+        private void awaitTick(JsonNode schedule, Instant tick) {
+            Operator.await(
+                    () -> await(store.schedules()).stream()
+                            .filter(row ->
+                                    row.rule().equals(schedule.get("rule").asText()))
+                            .toList(),
+                    rows -> rows.stream()
+                            .anyMatch(row ->
+                                    row.skipped() > schedule.get("skipped").asLong()
+                                            || row.ticks().stream()
+                                                    .anyMatch(one -> one.tick().equals(tick))));
+        }
+
+        private Stream<JsonNode> schedules() {
+            return operator.get("/schedules")
+                    .get("items")
+                    .valueStream()
+                    .filter(one -> one.hasNonNull("next") && !one.path("paused").asBoolean());
+        }
+
+        private static Instant nextTick(JsonNode schedule) {
+            return Instant.parse(schedule.get("next").asText());
         }
 
         /** Waits until the shard has nothing to do, and returns the time of its next timer. */
@@ -142,11 +176,7 @@ final class MovedClockNode implements AutoCloseable {
         }
 
         private Instant next(Instant end) {
-            var ticks = operator.get("/schedules")
-                    .get("items")
-                    .valueStream()
-                    .filter(one -> one.hasNonNull("next") && !one.path("paused").asBoolean())
-                    .map(one -> Instant.parse(one.get("next").asText()));
+            var ticks = schedules().map(Inside::nextTick);
             var timers = await(store.due(0, Instant.EPOCH, end)).stream().map(Store.Due::at);
             return Stream.concat(ticks, timers).min(Comparator.naturalOrder()).orElse(end);
         }
