@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Preconditions;
@@ -182,12 +183,20 @@ public final class RequestHandler implements Filter {
             var path = UrlPaths.split(prologue.uriPath().rawPath());
             var query = prologue.query().rawValue();
             var call = new Call(prologue.method().text(), path, query, request.headers(), body);
-            call.remote(guard.address(request.remotePeer().host(), request.headers()));
+            call.remote(guard.address(peer(request), request.headers()));
             var routed = answer(call, request.authority());
             return new RoutedReply(routed.route, guard.crossOrigin().share(call, routed.reply));
         } catch (RuntimeException e) {
             return new RoutedReply(NO_ROUTE, Problems.of(e));
         }
+    }
+
+    // A stream of HTTP/2 may begin after its connection was closed, which then has no address.
+    private static String peer(ServerRequest request) {
+        if (request.remotePeer().address() instanceof InetSocketAddress address) {
+            return address.getHostString();
+        }
+        throw new KontorException(Code.NODE_UNAVAILABLE, "the connection is closed; send it again");
     }
 
     private RoutedReply answer(Call call, String authority) {
