@@ -4,7 +4,6 @@ import static kontor.node.cli.CommandLines.checkJar;
 import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,15 +86,16 @@ final class BranchesTest {
         assertThat(kontor("forget", "Client", id, "--url", desk.url()).exit()).isZero();
     }
 
-    /** Waits until this many branches are open and asleep, and returns their runs. */
+    /** Waits until this many branches are asleep, and returns their runs. One that has ended stays open until its parent hears of it. */
     private static List<String> sleeping(String parent, int count) {
-        JsonNode open = Operator.await(
-                () -> desk.get("/runs/" + parent).at("/branches/open"),
-                all -> all.findValuesAsText("state").stream()
-                                .filter("sleeping"::equals)
-                                .count()
-                        == count);
-        return open.findValuesAsText("run");
+        return Operator.await(
+                () -> desk.get("/runs/" + parent)
+                        .at("/branches/open")
+                        .valueStream()
+                        .filter(branch -> branch.get("state").asText().equals("sleeping"))
+                        .map(branch -> branch.get("run").asText())
+                        .toList(),
+                asleep -> asleep.size() == count);
     }
 
     @Test
