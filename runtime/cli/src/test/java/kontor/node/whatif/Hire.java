@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
@@ -15,6 +16,7 @@ import kontor.node.change.Sources;
 final class Hire {
     static final String PRICE = "money(\"10.00\")";
     private static final long SEED = Long.getLong("kontor.seed", 38);
+    private static final int QUIET_LOOKS = 4;
 
     private Hire() {}
 
@@ -121,14 +123,18 @@ final class Hire {
         settle(operator);
     }
 
-    /** Waits until two looks in a row find the same newest message, and no run that executes. */
+    /** Waits until several looks in a row find the same newest message, and no run that executes. No look shows a message between two shards. */
     static void settle(Operator operator) {
-        var last = new AtomicReference<String>("");
+        var looks = new ArrayList<String>();
         Operator.await(
-                () -> operator.get("/runs?state=running&limit=1").get("items").isEmpty()
-                        ? operator.get("/events?limit=1").toString()
-                        : "",
-                seen -> !seen.isEmpty() && seen.equals(last.getAndSet(seen)));
+                () -> {
+                    boolean isIdle = operator.get("/runs?state=running&limit=1")
+                            .get("items")
+                            .isEmpty();
+                    looks.addFirst(isIdle ? operator.get("/events?limit=1").toString() : "");
+                    return looks.stream().limit(QUIET_LOOKS).toList();
+                },
+                last -> !last.contains("") && Collections.frequency(last, last.getFirst()) == QUIET_LOOKS);
     }
 
     static List<JsonNode> rows(Operator operator, String noun) {
