@@ -3,7 +3,6 @@ package kontor.kernel.flow;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import kontor.kernel.message.Outcome;
-import kontor.kernel.model.Json;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +130,7 @@ public record Pass(
 
     /** Returns the pass of a queued run whose place a newer message has taken. */
     public Pass supersededBy(String newer) {
-        var result = new Outcome.Done(Json.object().put("supersededBy", newer));
+        var result = new Outcome.Done(MergedRun.supersededBy(newer));
         return new Pass(run, rule, route, held, Status.SUPERSEDED, terms, result, supersedes);
     }
 

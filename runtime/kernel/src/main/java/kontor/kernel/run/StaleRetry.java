@@ -3,9 +3,9 @@ package kontor.kernel.run;
 import java.util.Optional;
 import java.util.Set;
 import kontor.kernel.flow.FlowControl;
+import kontor.kernel.flow.MergedRun;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -39,8 +39,7 @@ final class StaleRetry {
         if (retry.mayBeStale()) {
             retry.newerRun()
                     .ifPresent(newer -> host.finish(
-                            RunHost.Progress.NONE,
-                            new RunHost.End.Returned(Json.object().put("supersededBy", newer))));
+                            RunHost.Progress.NONE, new RunHost.End.Returned(MergedRun.supersededBy(newer))));
         }
     }
 

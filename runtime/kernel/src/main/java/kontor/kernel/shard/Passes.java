@@ -9,6 +9,7 @@ import kontor.kernel.flow.GateEntry;
 import kontor.kernel.flow.GateId;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.Gates;
+import kontor.kernel.flow.MergedRun;
 import kontor.kernel.flow.Notice;
 import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
@@ -17,7 +18,6 @@ import kontor.kernel.flow.RunKeys;
 import kontor.kernel.flow.Stage;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Outcome;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
@@ -274,7 +274,7 @@ final class Passes {
     void absorb(GateSignal.Absorb absorb, Out out) {
         var pass = passes.queuedPass(absorb.run());
         if (pass != null) {
-            var result = Json.object().put(absorb.batched() ? "batchedInto" : "supersededBy", absorb.by());
+            var result = absorb.batched() ? MergedRun.batchedInto(absorb.by()) : MergedRun.supersededBy(absorb.by());
             passes.due(pass.ending(new Outcome.Done(result)), out);
         }
     }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import kontor.kernel.flow.MergedRun;
 import kontor.kernel.guard.Fence;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
@@ -71,7 +72,7 @@ final class Trace implements Guide {
     private void judge(Pair pair) {
         var step = pair.step();
         var recorded = pair.recorded();
-        if (recorded == null && twin != null && isMerged(twin.run())) {
+        if (recorded == null && twin != null && MergedRun.isResult(twin.run().result())) {
             groupingDiffers();
         }
         if (!pair.isSame()) {
@@ -141,12 +142,6 @@ final class Trace implements Guide {
 
     private void groupingDiffers() {
         inputDiffers(comparison.explainsGrouping(run, twin));
-    }
-
-    /** Whether a debounce or a batch has let another run act in this one's place. */
-    private static boolean isMerged(RunRecord run) {
-        var result = run.result();
-        return result != null && result.size() == 1 && (result.has("supersededBy") || result.has("batchedInto"));
     }
 
     @Override
@@ -258,7 +253,7 @@ final class Trace implements Guide {
             standing = standing.doubted(Reason.OPERATED);
         }
         if (now.state().ended()) {
-            if (isMerged(now) && !pairing.unpaired().isEmpty()) {
+            if (MergedRun.isResult(now.result()) && !pairing.unpaired().isEmpty()) {
                 groupingDiffers();
             }
             close();
