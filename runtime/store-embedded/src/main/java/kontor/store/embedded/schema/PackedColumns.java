@@ -16,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Columns that hold either text, as they did up to format 7, or the same value in fewer bytes, as a blob. */
 public final class PackedColumns {
-    /** Shorter JSON of a message or an event stays text, which any SQLite tool can show. */
-    public static final int LONG_BYTES = 512;
+    private static final int LONG_BYTES = 512;
     /** Longer JSON stays text, because all other writes would wait for its compression. */
     public static final int MAX_BYTES = 256 * 1024;
 
     private PackedColumns() {}
+
+    /** Shorter JSON of a message or an event stays text, which any SQLite tool can show. */
+    public static boolean isLong(String json) {
+        return json.length() >= LONG_BYTES;
+    }
 
     /** Returns the value to bind for long JSON, which may repeat its base. */
     public static Object json(String text, Deflation deflation, byte[] base) {

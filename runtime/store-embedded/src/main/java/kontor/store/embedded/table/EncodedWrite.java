@@ -72,7 +72,7 @@ public final class EncodedWrite {
 
     private static Value packed(JsonNode json) {
         var text = Json.text(json);
-        if (text.length() < PackedColumns.LONG_BYTES) {
+        if (!PackedColumns.isLong(text)) {
             return new Value(text, text);
         }
         var deflation = Objects.requireNonNullElseGet(IDLE.poll(), Deflation::new);

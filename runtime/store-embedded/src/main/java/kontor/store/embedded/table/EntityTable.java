@@ -51,7 +51,7 @@ public final class EntityTable {
     /** An event that was added, its number, and its change as text. */
     record Appended(EntityEvent event, long number, String change) {
         boolean isLong() {
-            return change.length() >= PackedColumns.LONG_BYTES;
+            return PackedColumns.isLong(change);
         }
 
         /** Returns whether the message has this event's hash and cause, and its change as data. */

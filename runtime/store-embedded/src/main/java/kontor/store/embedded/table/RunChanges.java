@@ -31,6 +31,11 @@ final class RunChanges {
 
         @Nullable
         Message message;
+
+        NavigableMap<Integer, StepText> addStepsTo(NavigableMap<Integer, StepText> earlier) {
+            steps.forEach(step -> earlier.put(step.index(), step));
+            return earlier;
+        }
     }
 
     RunChanges(WriterTables tables) {
@@ -65,27 +70,39 @@ final class RunChanges {
     }
 
     private void write(RunTable.Known known, Change change) throws SQLException {
-        var run = change.run;
         var recent = change.isNew ? new TreeMap<Integer, StepText>() : tables.stepRows.take(known.row());
+        if (change.run != null && change.run.state().ended()) {
+            writeEnd(known, change, recent);
+            return;
+        }
+        writeRun(known, change, null);
+        RunSteps.putRows(tables.db, known.row(), change.steps);
+        if (recent != null) {
+            tables.stepRows.put(known.row(), change.addStepsTo(recent));
+        }
+    }
+
+    /** Moves the steps of a run into its row, if they fit. The recent ones are null if the writer has forgotten them. */
+    private void writeEnd(RunTable.Known known, Change change, @Nullable NavigableMap<Integer, StepText> recent)
+            throws SQLException {
         boolean mayHaveRows = recent == null || !recent.isEmpty();
-        boolean ends = run != null && run.state().ended();
-        var steps = recent == null && ends ? readSteps(known) : recent;
-        if (steps != null) {
-            change.steps.forEach(step -> steps.put(step.index(), step));
-        }
-        var packed = ends && steps != null ? pack(known, steps.values()) : null;
-        if (run != null && change.isNew) {
-            tables.runs.insert(known, run, change.message, result(run, known), packed);
-        } else if (run != null) {
-            tables.runs.update(known, run, result(run, known), packed);
-        }
+        var earlier = recent == null ? readSteps(known) : recent;
+        var packed =
+                earlier == null ? null : pack(known, change.addStepsTo(earlier).values());
+        writeRun(known, change, packed);
         if (packed == null) {
             RunSteps.putRows(tables.db, known.row(), change.steps);
         } else if (mayHaveRows) {
             RunSteps.deleteRows(tables.db, known.row());
         }
-        if (!ends && steps != null) {
-            tables.stepRows.put(known.row(), steps);
+    }
+
+    private void writeRun(RunTable.Known known, Change change, byte @Nullable [] packed) throws SQLException {
+        var run = change.run;
+        if (run != null && change.isNew) {
+            tables.runs.insert(known, run, change.message, result(run, known), packed);
+        } else if (run != null) {
+            tables.runs.update(known, run, result(run, known), packed);
         }
     }
 
