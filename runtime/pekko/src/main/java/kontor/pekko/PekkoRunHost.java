@@ -5,15 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import kontor.kernel.entity.DirectCreate;
 import kontor.kernel.entity.EntityState;
-import kontor.kernel.entity.EntityWrites;
-import kontor.kernel.entity.Stored;
 import kontor.kernel.guard.Brake;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.Outcome;
@@ -33,21 +29,15 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
-import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
-import org.jspecify.annotations.Nullable;
 
 /** Carries out a run's requests through its shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
     private static final Progress NOTHING = new Progress(List.of(), List.of());
-
-    /** The epoch of a single node. */
-    private static final long ONLY_EPOCH = 1;
 
     private final NodeContext node;
     private final RunExecutor runs;
@@ -297,98 +287,20 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        var answer = await(localShard.incarnation().contains(request.id()) ? inside(request) : elsewhere(request));
+        var answer = await(answerTo(request));
         if (answer instanceof EntityAnswer.Unavailable(var detail)) {
             finish(NOTHING, new End.Unreachable(detail));
         }
         return answer;
     }
 
-    private CompletionStage<EntityAnswer> inside(EntityRequest request) {
-        var created = createInside(request);
-        return created == null ? askInside(request) : CompletableFuture.completedFuture(created);
-    }
-
-    /** Returns null if the step is for the entity's actor, which also deals with a store that fails and with a deployment. */
-    private @Nullable EntityAnswer createInside(EntityRequest request) {
-        var reservation = localShard.incarnation().newEntities().reserve(request);
-        if (reservation == null) {
-            return null;
+    private CompletionStage<EntityAnswer> answerTo(EntityRequest request) {
+        var call = new EntityCall(node, model, request);
+        if (localShard.incarnation().contains(request.id())) {
+            return call.inside(localShard);
         }
-        boolean isNew = node.store()
-                .entity(request.noun().name(), request.id())
-                .handle((row, failure) -> failure == null && row.isEmpty())
-                .toCompletableFuture()
-                .join();
-        if (isNew && node.models().isCurrent(model)) {
-            var creation = reservation.decide(
-                    new EntityWrites(model, node.stamps(), localShard.shard(), localShard.epoch()), clock());
-            if (creation.claims().stream().allMatch(this::succeeds)
-                    && node.models().isCurrent(model)) {
-                return creation.complete();
-            }
-        }
-        reservation.release();
-        return null;
-    }
-
-    private boolean succeeds(Store.Claim claim) {
-        return CompletableFuture.completedFuture(claim)
-                .thenCompose(node.store()::claim)
-                .handle((owner, failure) -> failure == null && owner.isEmpty())
-                .completeOnTimeout(false, node.settings().patience().toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-    }
-
-    private CompletionStage<EntityAnswer> askInside(EntityRequest request) {
-        var answer = new CompletableFuture<EntityAnswer>();
-        var timeout = node.settings().patience();
-        var timer = node.system()
-                .scheduler()
-                .scheduleOnce(
-                        timeout,
-                        () -> answer.complete(new EntityAnswer.Unavailable(
-                                request.noun().name() + " '" + request.id() + "' did not answer within " + timeout)),
-                        node.system().executionContext());
-        localShard
-                .entities()
-                .tell(new Routed.InsideStep(
-                        request, new Incarnation.Insider(localShard.incarnation(), new LocalEntities.Caller(answer))));
-        return answer.whenComplete((_, _) -> timer.cancel());
-    }
-
-    private CompletionStage<EntityAnswer> elsewhere(EntityRequest request) {
         awaitDurable();
-        if (node.settings().clustered()) {
-            // The shard's owner writes, which may be another node.
-            return node.traffic().send(node.homes().of(node.shardOf(request.id())), () -> ask(request));
-        }
-        return DirectCreate.suits(request) ? create(request) : ask(request);
-    }
-
-    private void created(Stored stored) {
-        EntityActor.announce(node, stored);
-        if (!stored.pending().isEmpty()) {
-            node.region().tell(new Routed.Command(stored.shard(), new ShardCommand.Caused(stored.pending())));
-        }
-    }
-
-    private CompletionStage<EntityAnswer> create(EntityRequest request) {
-        var writes = new EntityWrites(model, node.stamps(), node.shardOf(request.id()), ONLY_EPOCH);
-        return DirectCreate.create(
-                writes,
-                request,
-                clock(),
-                stored -> node.store().write(stored).thenRun(() -> created(stored)),
-                this::ask);
-    }
-
-    private CompletionStage<EntityAnswer> ask(EntityRequest request) {
-        return AskPattern.<Routed, EntityAnswer>ask(
-                node.region(),
-                replyTo -> new Routed.Step(request, replyTo),
-                node.settings().patience(),
-                node.system().scheduler());
+        return call.elsewhere();
     }
 
     @Override

@@ -37,6 +37,11 @@ import kontor.sdk.words.Index;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.StoreExtension;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
+import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.jspecify.annotations.Nullable;
 
 /** Actors over a real store in a folder, with a faulty store between them. */
@@ -108,6 +113,20 @@ final class FaultyNode implements AutoCloseable {
 
     EntityState jar(String id) {
         return real.entity("Jar", id).toCompletableFuture().join().orElseThrow();
+    }
+
+    /** Returns the names of the sharded actors that are in memory. */
+    List<String> actors() {
+        var state = AskPattern.<ClusterShardingQuery, CurrentShardRegionState>ask(
+                        ClusterSharding.get(node.system()).shardState(),
+                        replyTo -> new GetShardRegionState(PekkoNode.KEY, replyTo),
+                        TIMEOUT,
+                        node.system().scheduler())
+                .toCompletableFuture()
+                .join();
+        return state.getShards().stream()
+                .flatMap(shard -> shard.getEntityIds().stream())
+                .toList();
     }
 
     /** Returns how often the node has reported this to its meters. */

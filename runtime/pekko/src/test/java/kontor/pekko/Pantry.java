@@ -89,6 +89,13 @@ public final class Pantry implements Business {
         db.create($.Jar, jar);
     });
 
+    // The shelves are spread over the shards.
+    final Rule shelved = on($.Jar.shelved, use -> {
+        for (int shelf = 0; shelf < use.amount(); shelf++) {
+            db.upsert($.Jar, "shelf-" + shelf, $.Jar.count.plus(1));
+        }
+    });
+
     static Message message(String verb, String jar, int amount) {
         return FaultyNode.message(
                 "Jar." + verb,

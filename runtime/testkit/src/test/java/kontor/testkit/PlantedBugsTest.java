@@ -21,8 +21,8 @@ class PlantedBugsTest {
             Bug.TICK_NAMED_BY_THE_WALL_CLOCK, 13,
             Bug.EVENT_DATED_BEFORE_ITS_RUN, 13,
             Bug.ANSWER_THAT_LEAVES_TOO_EARLY, 15,
-            Bug.STEP_OF_A_LOST_RUN, 15,
-            Bug.STAMP_OF_THE_WALL_CLOCK, 58);
+            Bug.STEP_OF_A_LOST_RUN, 43,
+            Bug.STAMP_OF_THE_WALL_CLOCK, 13);
 
     @TempDir
     Path folder;
@@ -56,6 +56,10 @@ class PlantedBugsTest {
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),
         CREATED_BESIDE_ITS_ACTOR("shard/NewEntities", "reserved.remove(key);", ""),
         CREATED_WITHOUT_ITS_CLAIM("shard/NewEntities", "return claims;", "return List.of();"),
+        CREATION_THAT_IS_ANSWERED_TOO_EARLY(
+                "shard/Incarnation",
+                "durableSoon().thenApply(_ -> answer)",
+                "CompletableFuture.completedStage(answer)"),
         STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall");
 
         final String file;

@@ -10,6 +10,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.spi.Run;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Bell;
+import kontor.testkit.words.Locker;
 import kontor.testkit.words.Mark;
 import kontor.testkit.words.Slot;
 import kontor.testkit.words.Tally;
@@ -116,6 +117,10 @@ final class Playground implements Business {
 
     final Rule claimed = on($.Tally.claimed, hit -> db.create($.Slot, new Slot("claim", hit.number())))
             .retry(Retry.never());
+
+    // On any shard, and with a unique value.
+    final Rule housed = on(
+            $.Tally.housed, hit -> db.create($.Locker, new Locker("new " + hit.number(), "of " + hit.number(), null)));
 
     final Rule milestone =
             on($.Tally.hits.reaches(5), tally -> db.upsert($.Tally, tally.id(), $.Tally.milestones.plus(1)));

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Admission;
@@ -61,6 +62,7 @@ final class Simulation implements Witness {
             $.Tally.sweep,
             $.Tally.toggled,
             $.Tally.claimed,
+            $.Tally.housed,
             $.Tally.regretted,
             $.Tally.regretted,
             $.Tally.echoedLate);
@@ -87,6 +89,9 @@ final class Simulation implements Witness {
     final Map<String, Instant> trueTimes = new HashMap<>();
 
     private long order;
+
+    /** The stamp of each shard's last message from outside. */
+    private final Map<Integer, Instant> stamps = new HashMap<>();
 
     /** The keys of the calls whose attempt the store has. */
     private final Set<String> attempts = new HashSet<>();
@@ -269,12 +274,13 @@ final class Simulation implements Witness {
         assertThat(still && isWork(write))
                 .as("work while the node is paused: %s", write)
                 .isFalse();
-        Write.entitiesOf(write).forEach(stored -> effects.add(stored.event().key()));
+        Write.entitiesOf(write).forEach(stored -> happened(stored.event()));
         if (write instanceof ShardRecord record) {
             for (var event : record.events()) {
                 if (event instanceof ShardEvent.Moved(var run)) {
                     moved(run);
                 } else if (event instanceof ShardEvent.Accepted(var message, var _)) {
+                    stamped(record.shard(), message);
                     written.put(message.id(), order++);
                     trueTimes.put(message.id(), at);
                 } else if (event instanceof ShardEvent.Stepped(var run, var steps)) {
@@ -292,16 +298,41 @@ final class Simulation implements Witness {
                         && record.events().stream().anyMatch(ShardEvent.Ticked.class::isInstance));
     }
 
+    private void stamped(int shard, Message message) {
+        // A run's message has the stamp of its sender.
+        if (message.source().equals(Message.EVENTS)) {
+            assertThat(message.accepted())
+                    .as("the stamp of %s, and that of the message before it", message.id())
+                    .isAfterOrEqualTo(stamps.getOrDefault(shard, Instant.MIN));
+            stamps.put(shard, message.accepted());
+        }
+    }
+
+    private void happened(EntityEvent event) {
+        effects.add(event.key());
+        var writer = join(store.run(event.key().run()));
+        assertThat(writer)
+                .as("the run of %s is durable no later than its event", event.key())
+                .isPresent();
+        // A retry looks for its step only among the events since its run began.
+        assertThat(event.time())
+                .as("the time of the event of %s", event.key())
+                .isAfterOrEqualTo(writer.orElseThrow().run().startedAt());
+    }
+
     private void stepped(String run, StepRecord step) {
         if (step.kind().equals("call")) {
             attempts.add(Ids.ofStep(run, step.index(), step.target()));
-        } else if (step.kind().equals("upsert")
-                && step.target().startsWith("Tally/")
-                && step.outcome() instanceof Outcome.Done) {
+        } else if (alwaysWrites(step) && step.outcome() instanceof Outcome.Done) {
             assertThat(effects.contains(new StepKey(run, step.index(), step.hash())))
                     .as("step %s of %s is durable no sooner than its event", step.index(), run)
                     .isTrue();
         }
+    }
+
+    private static boolean alwaysWrites(StepRecord step) {
+        return step.kind().equals("create")
+                || (step.kind().equals("upsert") && step.target().startsWith("Tally/"));
     }
 
     private void moved(RunRecord run) {

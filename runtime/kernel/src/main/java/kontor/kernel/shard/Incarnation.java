@@ -80,6 +80,11 @@ public final class Incarnation {
         return tail.sync(false);
     }
 
+    /** Completes with an answer for a run of another shard, as {@link #durableSoon()} does. */
+    public <T> CompletionStage<T> whenDurable(T answer) {
+        return durableSoon().thenApply(_ -> answer);
+    }
+
     /** Completes with the store once it has everything that the shard has decided. */
     public CompletionStage<Store> store() {
         return durable().thenApply(_ -> store);

@@ -34,7 +34,8 @@ public record Jar(String id, long count, @Nullable Object label, List<String> la
         "inspected",
         "rationed",
         "divided",
-        "rushed"
+        "rushed",
+        "shelved"
     })
     public record Use(@Subject String jar, int amount) {}
 

@@ -117,6 +117,16 @@ public final class Dice implements Chance {
     }
 
     @Override
+    public boolean isRemote() {
+        return happens(0.3);
+    }
+
+    @Override
+    public boolean leavesStepBehind() {
+        return happens(0.5);
+    }
+
+    @Override
     public boolean passivates() {
         return happens(0.05);
     }

@@ -55,6 +55,16 @@ public interface Chance {
         return false;
     }
 
+    /** Whether another shard is on another node, so that a step reaches it only as a message. */
+    default boolean isRemote() {
+        return false;
+    }
+
+    /** Whether a shard has died before an entity took the last step of one of its runs from the mailbox. */
+    default boolean leavesStepBehind() {
+        return false;
+    }
+
     /** Whether an entity leaves memory now. */
     default boolean passivates() {
         return false;

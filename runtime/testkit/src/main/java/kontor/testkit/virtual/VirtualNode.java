@@ -143,7 +143,7 @@ public final class VirtualNode {
 
     private void crashShard(VirtualShard shard, String where) {
         context.witness.crashed("shard " + shard.number + " " + where, context.now());
-        shard.die();
+        shard.dieAlone();
         recover(shard);
     }
 

@@ -24,7 +24,6 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.Incarnation;
-import kontor.kernel.shard.NewEntities;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -194,55 +193,31 @@ final class VirtualRuns {
 
     private void inside(EntityRequest request, Consumer<Object> then) {
         var insider = new Incarnation.Insider(shard.incarnation(), (EntityHost.Caller) then::accept);
-        Runnable askActor = () -> shard.tell(request.noun(), request.id(), new EntityInput.Step(request, insider));
-        var reservation = shard.incarnation().newEntities().reserve(request);
-        if (reservation == null) {
-            askActor.run();
-            return;
-        }
-        boolean isNew = !context.chance.readFails()
-                && context.join(context.store.entity(request.noun().name(), request.id()))
-                        .isEmpty();
-        // The store's answer may be late, and others may write the entity meanwhile.
-        Runnable giveUp = () -> {
-            reservation.release();
-            askActor.run();
-        };
-        later(isNew ? () -> create(reservation.decide(shard.writes(), shard.moment()), 0, then, giveUp) : giveUp);
-    }
-
-    /** Makes the claims from an index on, and then the write. Each claim and its answer may be late, or lost. */
-    private void create(NewEntities.Creation creation, int claimed, Consumer<Object> then, Runnable giveUp) {
-        if (claimed < creation.claims().size()) {
-            later(() -> {
-                var owner = context.join(context.store.claim(creation.claims().get(claimed)));
-                boolean succeeds = owner.isEmpty() && !context.chance.readFails();
-                later(succeeds ? () -> create(creation, claimed + 1, then, giveUp) : giveUp);
-            });
-            return;
-        }
-        var created = creation.complete();
-        if (created == null) {
-            giveUp.run();
-        } else {
-            context.task(() -> then.accept(created));
-        }
-    }
-
-    private void later(Runnable action) {
-        context.delayed(shard.alive(() -> shard.task(action)));
+        Runnable askActor = () -> shard.tellFromInside(new EntityInput.Step(request, insider));
+        new VirtualCreation(context, shard, created -> context.task(() -> then.accept(created)), askActor)
+                .begin(request);
     }
 
     private void elsewhere(EntityRequest request, Consumer<Object> then) {
         var owner = node.shardOf(request.id());
+        Runnable askActor = () -> ask(request).thenAccept(then);
         if (DirectCreate.suits(request)) {
-            owner.task(() -> DirectCreate.create(
-                            owner.writes(), request, owner.moment(), stored -> write(owner, stored), this::ask)
-                    .whenComplete((answer, failure) ->
-                            context.task(() -> then.accept(failure == null ? answer : VirtualHost.UNREACHABLE))));
+            owner.task(() -> pass(
+                    DirectCreate.create(
+                            owner.writes(), request, owner.moment(), stored -> write(owner, stored), this::ask),
+                    then));
+        } else if (owner.isUp() && !context.chance.isRemote()) {
+            new VirtualCreation(
+                            context, owner, created -> pass(owner.incarnation().whenDurable(created), then), askActor)
+                    .begin(request);
         } else {
-            ask(request).thenAccept(then);
+            askActor.run();
         }
+    }
+
+    private void pass(CompletionStage<EntityAnswer> stage, Consumer<Object> then) {
+        stage.whenComplete((answer, failure) ->
+                context.task(() -> then.accept(failure == null ? answer : VirtualHost.UNREACHABLE)));
     }
 
     private CompletionStage<Void> write(VirtualShard owner, Stored stored) {

@@ -53,6 +53,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final VirtualRuns runs;
     private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
+    private EntityInput.@Nullable Step lastStep;
     private Incarnation incarnation;
     private boolean lingering;
     private Instant horizon = Instant.MIN;
@@ -81,6 +82,10 @@ final class VirtualShard implements ShardDriver.Host {
 
     Incarnation incarnation() {
         return incarnation;
+    }
+
+    boolean isUp() {
+        return driver != null;
     }
 
     /** Continues when a stage of the incarnation has completed: at once if it has, and never if the shard dies first. */
@@ -133,6 +138,12 @@ final class VirtualShard implements ShardDriver.Host {
         context.delayed(() -> task(() -> deliver(noun, id, input)));
     }
 
+    /** Tells an entity the step of a run of this shard. */
+    void tellFromInside(EntityInput.Step step) {
+        lastStep = step;
+        tell(step.request().noun(), step.request().id(), step);
+    }
+
     private void deliver(NounModel noun, String id, EntityInput input) {
         if (driver == null) {
             whenUp.add(() -> deliver(noun, id, input));
@@ -181,8 +192,18 @@ final class VirtualShard implements ShardDriver.Host {
         runs.abandonAll();
         lingering = false;
         whenUp.clear();
+        lastStep = null;
         incarnation.end();
         incarnation = newIncarnation();
+    }
+
+    /** The incarnation ends on a node that lives on, with the mailboxes of its entities. */
+    void dieAlone() {
+        var step = lastStep;
+        die();
+        if (step != null && context.chance.leavesStepBehind()) {
+            deliver(step.request().noun(), step.request().id(), step);
+        }
     }
 
     // Commands from the shard's own runs and effects mean nothing to the next incarnation. Commands from other shards

@@ -62,6 +62,7 @@ public record Tally(
         "sweep",
         "toggled",
         "claimed",
+        "housed",
         "regretted",
         "gathered",
         "raced"
