@@ -7,8 +7,8 @@ import kontor.kernel.flow.GateSignal.Inherit;
 import kontor.kernel.flow.GateSignal.Leader;
 import kontor.kernel.flow.GateSignal.Member;
 import kontor.kernel.flow.GateSignal.Relay;
+import kontor.kernel.flow.MergedRun;
 import kontor.kernel.message.Outcome.Refused;
-import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
@@ -84,7 +84,7 @@ final class BatchMembers {
         if (!follow.leader().equals(known)) {
             out.event(new ShardEvent.Stepped(run.id(), List.of(BatchSteps.following(follow.leader(), now))));
         }
-        var link = Json.object().put("batchedInto", follow.leader().run());
+        var link = MergedRun.batchedInto(follow.leader().run());
         var state = follow.state();
         if (state != RunState.COMPLETED
                 && (isForgotten(active) || Code.PERSON_FORGOTTEN.id().equals(follow.code()))) {
