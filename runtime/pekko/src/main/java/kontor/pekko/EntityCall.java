@@ -35,8 +35,7 @@ record EntityCall(NodeContext node, Model model, EntityRequest request) {
             return createInStore(shard);
         }
         var owner = node.localShards().of(shard).getNow(null);
-        var created = owner == null ? null : createIn(owner);
-        if (owner != null && created != null) {
+        if (owner != null && createIn(owner) instanceof EntityAnswer created) {
             return inTime(owner.incarnation().whenDurable(created).toCompletableFuture());
         }
         return clustered ? node.traffic().send(node.homes().of(shard), this::ask) : ask();
