@@ -50,9 +50,7 @@ class S3PlaceTest extends PlaceContract {
     void aListGoesBeyondTheFirstPage() throws IOException {
         var folder = Files.createDirectories(server.files(bucket).resolve("backups/kontor/many"));
         for (int i = 0; i < 1001; i++) {
-            // The server reads a folder again for each of its files.
-            Files.createFile(Files.createDirectories(folder.resolve(i % 10 + "/" + i / 100))
-                    .resolve("n" + i));
+            Files.createFile(folder.resolve("n" + i));
         }
 
         assertThat(place.list("many/")).hasSize(1001).doesNotHaveDuplicates();

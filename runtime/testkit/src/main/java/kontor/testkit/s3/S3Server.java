@@ -38,9 +38,11 @@ public final class S3Server implements AutoCloseable {
             wait $!
             [ -n "$keep" ] || rm -rf "$PWD"
             """;
-    // Without a cache of folders, the server sees the files that a test changes.
-    private static final String SERVE =
-            "serve s3 buckets --config none --cache-dir cache --dir-cache-time 0 --etag-hash MD5";
+    // The cache of folders stays on: with --dir-cache-time 0, rclone's timers spin on every core and starve its
+    // requests.
+    private static final String SERVE = "serve s3 buckets --config none --cache-dir cache --etag-hash MD5";
+    // All exist before the server starts, which would not see a folder that is made behind its cache.
+    private static final int BUCKETS = 100;
 
     private final Path folder;
     private final int port = FreePorts.one();
@@ -65,7 +67,9 @@ public final class S3Server implements AutoCloseable {
     public static S3Server create() {
         try {
             var server = new S3Server(Files.createTempDirectory("kontor-s3"));
-            Files.createDirectory(server.folder.resolve("buckets"));
+            for (int number = 1; number <= BUCKETS; number++) {
+                Files.createDirectories(server.files(bucket(number)));
+            }
             server.start();
             return server;
         } catch (IOException e) {
@@ -110,18 +114,20 @@ public final class S3Server implements AutoCloseable {
                         "this test needs rclone, which is not on the PATH; ./kontor test installs it"));
     }
 
-    /** Creates an empty bucket, and returns its name. */
+    /** Returns the name of an empty bucket that nobody has used. */
     public String newBucket() {
-        var name = "test-" + buckets.incrementAndGet();
-        try {
-            Files.createDirectory(files(name));
-            return name;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        int number = buckets.incrementAndGet();
+        if (number > BUCKETS) {
+            throw new IllegalStateException("all " + BUCKETS + " buckets are taken; raise S3Server.BUCKETS");
         }
+        return bucket(number);
     }
 
-    /** Returns the folder that has the objects of a bucket as files. */
+    private static String bucket(int number) {
+        return "test-" + number;
+    }
+
+    /** Returns the folder that has the objects of a bucket as files. Files put there are served only if they precede the bucket's first request. */
     public Path files(String bucket) {
         return folder.resolve("buckets").resolve(bucket);
     }
