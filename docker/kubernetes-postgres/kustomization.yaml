@@ -34,4 +34,4 @@ resources:
 images:
   - name: kontor-examples
     newName: registry.example.com/kontor-examples
-    newTag: 0.2.0
+    newTag: 0.3.0
