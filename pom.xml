@@ -59,6 +59,8 @@
     <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
     <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
+    <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
+    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
     <kontor.test.classes>1</kontor.test.classes>
     <kontor.test.junit>
@@ -120,6 +122,7 @@
     <postgresql.version>42.7.15</postgresql.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
+    <surefire.version>3.6.0</surefire.version>
     <tink.version>1.24.0</tink.version>
     <stripe.version>33.3.0</stripe.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -705,9 +708,9 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <argLine>${kontor.jvm.flags} ${kontor.test.compiler}</argLine>
+            <argLine>${kontor.test.flags}</argLine>
             <properties>
               <configurationParameters>${kontor.test.junit}</configurationParameters>
             </properties>
@@ -716,9 +719,9 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.0</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <argLine>${kontor.jvm.flags} ${kontor.test.compiler}</argLine>
+            <argLine>${kontor.test.flags}</argLine>
             <properties>
               <configurationParameters>${kontor.test.junit}</configurationParameters>
             </properties>
@@ -900,6 +903,7 @@
       <modules>
         <module>business-examples/shop/client</module>
         <module>runtime/style</module>
+        <module>runtime/test-runner</module>
         <module>runtime/compatibility</module>
       </modules>
       <build>
@@ -935,6 +939,27 @@
             </plugin>
           </plugins>
         </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- ./kontor test starts the tests after the build, with these class paths. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test.classpath</outputFile>
+                  <regenerateFile>true</regenerateFile>
+                  <excludeTypes>pom</excludeTypes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

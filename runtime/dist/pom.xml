@@ -137,7 +137,7 @@
                 </copy>
                 <copy todir="${folder}/lib" file="${node.jar}" />
                 <copy todir="${folder}/business-examples">
-                  <fileset dir="${root}/business-examples" includes="*/target/*.jar" excludes="*/target/*-sources.jar" />
+                  <fileset dir="${root}/business-examples" includes="*/target/*-${project.version}.jar" />
                   <regexpmapper from="^([^/]+)/target/(.+)$$" to="\1/\2" handledirsep="true" />
                 </copy>
                 <mkdir dir="${folder}/businesses" />

@@ -69,7 +69,7 @@ class StyleTest {
 
         /** The command line and the benchmarks print for a user at a terminal. */
         boolean mayPrint() {
-            return !isTest() && path.matches("runtime/(node|cli|bench|harness)/.*");
+            return !isTest() && path.matches("runtime/(node|cli|bench|harness|test-runner)/.*");
         }
     }
 

@@ -13,10 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings, secrets and resources on a node, through restarts and releases. */
+@Tag("slow")
 class ProvisionsTest {
     private static final String TOKEN = "tok_9f8e7d6c5b4a3210";
     private static final String CHOIR = "choir@example.com";

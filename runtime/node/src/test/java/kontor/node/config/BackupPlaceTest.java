@@ -8,11 +8,13 @@ import java.util.Map;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
 import kontor.testkit.s3.S3Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The settings with which the place of a backup is opened. */
+@Tag("slow")
 class BackupPlaceTest {
     private final S3Server server = S3Server.shared();
     private final String bucket = server.newBucket();

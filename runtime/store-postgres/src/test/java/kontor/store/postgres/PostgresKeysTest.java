@@ -10,9 +10,11 @@ import kontor.store.personal.KeyStorageContract;
 import kontor.store.spi.KeyStorage;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The persons' keys in a database, for a role that owns a schema and may create no other. */
+@Tag("slow")
 final class PostgresKeysTest extends KeyStorageContract {
     private static final String ADA = Ids.hash("ada");
     private static final String MESSAGE = Ids.hash("message");

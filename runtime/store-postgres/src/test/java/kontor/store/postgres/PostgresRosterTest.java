@@ -14,8 +14,10 @@ import kontor.kernel.port.Roster.Node;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PostgresRosterTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final int RACES = 20;

@@ -20,8 +20,10 @@ import kontor.sdk.spi.Code;
 import kontor.store.place.S3Settings.AccessKey;
 import kontor.testkit.s3.S3Server;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class S3PlaceTest extends PlaceContract {
     private static final Duration PATIENT = Duration.ofMinutes(2);
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");

@@ -1,0 +1,23 @@
+package kontor.testrunner;
+
+import java.util.Locale;
+
+/** The groups of test classes, in the order in which they start. */
+enum Group {
+    /** Formatting, architecture, documentation and compatibility. */
+    CHECKS,
+    /** Tests that need only a JDK. */
+    CORE,
+    /** Integration tests with several node processes. They mostly wait, and run one at a time beside the others. */
+    CLUSTER,
+    /** Tests of whole nodes, and tests that need the tools of {@code ./kontor setup}. */
+    INTEGRATION;
+
+    boolean needsTools() {
+        return this == CLUSTER || this == INTEGRATION;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,70 @@
+package kontor.testrunner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The arguments from {@code ./kontor test}, which has already translated the user's options.
+ *
+ * @param modules the folders of the modules that were built
+ * @param properties the {@code -D} options, which the tests see as system properties
+ */
+record Options(Scope scope, List<String> modules, Map<String, String> properties) {
+    enum Scope {
+        DEFAULT,
+        INTEGRATION,
+        ALL,
+        FAILED;
+
+        boolean includes(Group group) {
+            return switch (this) {
+                case DEFAULT -> !group.needsTools();
+                case INTEGRATION -> group.needsTools();
+                case ALL, FAILED -> true;
+            };
+        }
+    }
+
+    /** Reads a scope, followed by modules and properties in any order. */
+    static Options parse(List<String> arguments) {
+        var modules = new ArrayList<String>();
+        var properties = new TreeMap<String, String>();
+        for (var argument : arguments.subList(1, arguments.size())) {
+            if (argument.startsWith("-D")) {
+                var parts = argument.substring(2).split("=", 2);
+                properties.put(parts[0], parts.length > 1 ? parts[1] : "true");
+            } else {
+                modules.add(argument);
+            }
+        }
+        return new Options(Scope.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT)), modules, properties);
+    }
+
+    boolean ignoresFailures() {
+        return "true".equals(properties.get("maven.test.failure.ignore"));
+    }
+
+    boolean allowsNoTests() {
+        return "false".equals(properties.get("surefire.failIfNoSpecifiedTests"))
+                || "false".equals(properties.get("failsafe.failIfNoSpecifiedTests"));
+    }
+
+    Selection selection() {
+        return new Selection(properties::get);
+    }
+
+    /** How many test classes run at a time. Many tests wait for a disk or a timer, so there are more than cores. */
+    int slots() {
+        var given = properties.get("kontor.test.slots");
+        if (given == null) {
+            return Math.min(Runtime.getRuntime().availableProcessors() + 2, 8);
+        }
+        if (!given.matches("[1-9]\\d{0,2}")) {
+            throw new Refusal("-Dkontor.test.slots is \"" + given + "\". Expected a number from 1 to 999.");
+        }
+        return Integer.parseInt(given);
+    }
+}

@@ -1,0 +1,73 @@
+package kontor.testrunner;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Decides which test classes a run has, and divides them into batches. */
+record Planner(Path root, Options options, FailedClasses failed) {
+    private record Kind(String module, Group group, Map<String, String> properties) {}
+
+    /** Large batches come first in their group, so that the small ones fill the gaps at the end. */
+    List<Batch> batches() throws IOException {
+        var kinds = new LinkedHashMap<Kind, List<TestClass>>();
+        groups().forEach((test, group) -> {
+            if (options.scope().includes(group) && (!repeatsFailures() || failed.contains(test))) {
+                kinds.computeIfAbsent(new Kind(test.module(), group, propertiesOf(test)), _ -> new ArrayList<>())
+                        .add(test);
+            }
+        });
+        var batches = new ArrayList<Batch>();
+        for (var entry : kinds.entrySet()) {
+            var kind = entry.getKey();
+            var module = BuiltModule.read(root, kind.module(), kind.properties());
+            batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties()));
+        }
+        batches.sort(Comparator.comparing(Batch::group)
+                .thenComparing(batch -> -batch.tests().size()));
+        return batches;
+    }
+
+    private Map<TestClass, Group> groups() throws IOException {
+        var rules = GroupRules.parse(Files.readString(root.resolve(GroupRules.FILE)));
+        var tests = discover();
+        var groups = rules.assign(tests);
+        if (options.selection().isEverything() && !repeatsFailures()) {
+            rules.requireAllUsed(options.modules(), tests);
+        }
+        return groups;
+    }
+
+    private List<TestClass> discover() throws IOException {
+        var selection = options.selection();
+        var tests = new ArrayList<TestClass>();
+        for (var name : options.modules()) {
+            if (!repeatsFailures() || failed.hasAnyIn(name)) {
+                tests.addAll(Discovery.of(BuiltModule.read(root, name, options.properties()), selection));
+            }
+        }
+        var unmatched = selection.unmatched(tests);
+        if (!unmatched.isEmpty() && !options.allowsNoTests()) {
+            throw new Refusal(
+                    "No test matches " + String.join(", ", unmatched)
+                            + ". Expected a class, a pattern or a method, such as StepsTest, 'Flow*Test' or 'StepsTest#aSleep*'.");
+        }
+        return tests;
+    }
+
+    private Map<String, String> propertiesOf(TestClass test) {
+        var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test) : Map.of());
+        properties.putAll(options.properties());
+        return properties;
+    }
+
+    private boolean repeatsFailures() {
+        return options.scope() == Options.Scope.FAILED;
+    }
+}

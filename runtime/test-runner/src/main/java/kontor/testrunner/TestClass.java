@@ -1,0 +1,20 @@
+package kontor.testrunner;
+
+import java.util.Set;
+
+/**
+ * A class that JUnit can run.
+ *
+ * @param module the module's folder, such as {@code runtime/kernel}
+ * @param tags the tags of the class and of all its tests
+ */
+record TestClass(String module, String name, Set<String> tags) {
+    String simpleName() {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    /** Identifies the class in the repository. */
+    String id() {
+        return module + " " + name;
+    }
+}

@@ -1,0 +1,60 @@
+package kontor.testrunner;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
+
+/** The main class of a JVM that runs tests. Its arguments are a folder for the results, and the test classes. */
+final class TestJvm {
+    static final String RESULTS = "results.tsv";
+
+    private static final Duration SHUTDOWN = Duration.ofMinutes(1);
+
+    private TestJvm() {}
+
+    static void main(String[] arguments) {
+        int status = 1;
+        try {
+            status = run(Path.of(arguments[0]), Stream.of(arguments).skip(1).toList()) ? 0 : 1;
+        } catch (Throwable failure) {
+            failure.printStackTrace(System.err);
+        }
+        // Threads, processes and shutdown hooks that a test has left behind must not hold up the run.
+        Thread.ofPlatform().daemon().start(TestJvm::haltLater);
+        System.exit(status);
+    }
+
+    private static boolean run(Path folder, List<String> classes) throws IOException {
+        var request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
+                .filters(new Selection(System::getProperty).filters())
+                .build();
+        // A file stream, because a channel would be closed by a test that leaves its thread interrupted.
+        try (var results = new PrintWriter(folder.resolve(RESULTS).toFile(), StandardCharsets.UTF_8)) {
+            var recorder = new ResultRecorder(results);
+            var xml = new LegacyXmlReportGeneratingListener(
+                    folder, new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+            LauncherFactory.create().execute(request, recorder, xml);
+            return !recorder.engineFailed();
+        }
+    }
+
+    private static void haltLater() {
+        try {
+            Thread.sleep(SHUTDOWN);
+        } catch (InterruptedException _) {
+            return;
+        }
+        System.err.println("The JVM's shutdown hooks did not finish within " + SHUTDOWN.toSeconds() + " s.");
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        Runtime.getRuntime().halt(1);
+    }
+}
