@@ -147,6 +147,7 @@ start_runner() {
     cd "$home" || exit
     # shellcheck disable=SC2086 # one module a word
     JAVA_HOME="$java_home" exec "$java_home/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
+        -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=WARN \
         -cp "$home/$runner/target/classes:$libraries" kontor.testrunner.TestRun "$scope" $modules \
         "-DlocalRepository=${repository##*:}" "-Dkontor.archive=$installation" "-Dkontor.version=$version" \
         ${properties[@]+"${properties[@]}"}

@@ -24,6 +24,7 @@ record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String,
     List<String> javaArguments(Path folder) {
         var arguments = new ArrayList<>(module.jvmFlags());
         arguments.add("-ea");
+        module.junitSettings().forEach((key, value) -> arguments.add("-D" + key + "=" + value));
         arguments.add("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=" + width());
         properties.forEach((key, value) -> arguments.add("-D" + key + "=" + value));
         arguments.addAll(List.of("-cp", classPath(), TestJvm.class.getName(), folder.toString()));

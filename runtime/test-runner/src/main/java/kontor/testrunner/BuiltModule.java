@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A module after Maven's build. The settings of its tests are read from the poms, so that {@code mvn verify} uses the same ones. */
@@ -47,9 +48,14 @@ record BuiltModule(String name, Path folder, List<Path> classPath, Map<String, S
     }
 
     List<String> jvmFlags() {
-        var junit = property("kontor.test.junit").lines().map(line -> "-D" + line.replace(" ", ""));
-        var flags = Stream.of(property("kontor.test.flags").split("\\s+", -1));
-        return Stream.concat(flags, junit).filter(flag -> !flag.isEmpty()).toList();
+        return List.of(property("kontor.test.flags").strip().split("\\s+", -1));
+    }
+
+    Map<String, String> junitSettings() {
+        return property("kontor.test.junit")
+                .lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0].strip(), parts -> parts[1].strip()));
     }
 
     private String property(String key) {

@@ -32,6 +32,7 @@ final class Discovery {
                     .discover(LauncherDiscoveryRequestBuilder.request()
                             .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(module.testClasses())))
                             .filters(selection.filters())
+                            .configurationParameters(module.junitSettings())
                             .build());
             return plan.getRoots().stream()
                     .flatMap(engine -> plan.getChildren(engine).stream())

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 record GroupRules(List<Rule> rules) {
     static final String FILE = "runtime/test-runner/groups.txt";
 
-    /** Maven and the IDEs would overlook a class with any other name. */
-    private static final Pattern TEST_NAME = Pattern.compile("[^$]*(Test|IT)");
+    /** Maven would overlook a test with any other name. A benchmark runs only when a property gives its size. */
+    private static final Pattern TEST_NAME = Pattern.compile("[^$]*(Test|IT|Bench)");
 
     /** The selector is a pattern for the simple name of a class, or {@code @} and a tag. */
     record Rule(int line, Group group, String module, String selector) {
