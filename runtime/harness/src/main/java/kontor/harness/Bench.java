@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 /** The command line of {@code ./kontor bench}. */
 @Command(
         name = "./kontor bench",
-        description =
-                "Measures a node, alone or in turns with peers, and checks its results. See docs/internals/bench.md.",
+        description = "Benchmarks a node, alone or alternating with other systems, and checks its results. See"
+                + " docs/internals/bench.md.",
         sortOptions = false,
         abbreviateSynopsis = true,
         usageHelpWidth = 120,
@@ -45,13 +45,13 @@ public final class Bench implements Callable<Integer> {
     @Mixin
     private Options options = new Options();
 
-    @Option(names = "--json", description = "one JSON object a line instead of tables")
+    @Option(names = "--json", description = "Print one JSON object per line instead of tables.")
     private boolean json;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "shows this")
+            description = "Show this help and exit.")
     @SuppressWarnings("UnusedVariable") // Read by picocli.
     private boolean help;
 

@@ -93,7 +93,7 @@ public final class KontorNode implements AutoCloseable {
         return start(config, businesses, false);
     }
 
-    /** Like {@link #start}, but pauses the store first: no node runs a rule until it is resumed; see docs/after-restore.md. */
+    /** Like {@link #start}, but pauses the store first: no node runs a rule until it is resumed; see docs/backup.md. */
     public static KontorNode startPaused(NodeConfig config, Businesses businesses) throws InterruptedException {
         return start(config, businesses, true);
     }

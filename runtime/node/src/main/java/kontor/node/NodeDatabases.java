@@ -74,6 +74,6 @@ record NodeDatabases(NodeConfig config, PersonalStore store, Meters meters) impl
         return await(store.openCopy(stored))
                 .orElseThrow(() -> new KontorException(
                         Code.FORGOTTEN_WITH_WORK_LEFT,
-                        "the transaction has committed, but its result was about a person who is forgotten"));
+                        "the transaction has committed, but its result was about a person who was erased"));
     }
 }

@@ -66,7 +66,7 @@ final class NodeFiles implements AutoCloseable {
     /** Opens the files of the node's store. Without a place, they say what to configure when they are used. */
     ServedFiles open(PersonalStore store) {
         if (settings == null) {
-            return new NoFiles("the nodes of a cluster need one place for their files: set kontor.files.place"
+            return new NoFiles("the nodes of a cluster need shared file storage: set kontor.files.place"
                     + " (KONTOR_FILES_PLACE) on every node, to s3://BUCKET/PATH or to a folder that all share");
         }
         var keys = store.fileKeys();
@@ -115,7 +115,7 @@ final class NodeFiles implements AutoCloseable {
 
     private void deleteForgotten(Open used) {
         if (used.files.areUsed()) {
-            attempt("the content of a forgotten file is not deleted yet", used.sweep::deleteForgotten);
+            attempt("the content of an erased file is not deleted yet", used.sweep::deleteForgotten);
         }
     }
 

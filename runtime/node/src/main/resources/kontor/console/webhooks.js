@@ -20,7 +20,7 @@ export function Webhooks() {
   return h(
     Page,
     { title: "Webhooks", actions: [h("button", { class: "primary", "aria-expanded": String(adding), onClick: () => setAdding(!adding) }, "Subscribe …")] },
-    h("p", { class: "faint" }, "Partners that get this business's events. Webhooks from providers are ", h("a", { href: "#/events?type=Webhook.received" }, "among the events"), "."),
+    h("p", { class: "faint" }, "External services that receive this business's events. Webhooks from providers are ", h("a", { href: "#/events?type=Webhook.received" }, "among the events"), "."),
     adding ? h(Subscribe, { onDone: subscribed }) : null,
     made ? h(Secret, { subscription: made }) : null,
     h(Failure, { error }),
@@ -78,7 +78,7 @@ function Secret({ subscription }) {
   return h(
     "div",
     { class: "card", role: "status", style: "margin-bottom:1rem;overflow-wrap:anywhere" },
-    `The secret for ${subscription.url}. Give it to the partner now; it is not shown again.`,
+    `The secret for ${subscription.url}. Give it to the subscriber now; it is not shown again.`,
     h("pre", { class: "json secret", tabindex: 0 }, subscription.secret),
   );
 }

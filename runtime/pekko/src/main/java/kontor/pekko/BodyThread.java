@@ -93,7 +93,10 @@ final class BodyThread {
     private void stop(Ending reason) {
         var stack = thread.getStackTrace();
         if (ending.complete(reason) && stack.length > 0) {
-            LOG.warn("a step of run {} goes on after its interrupt, at {}; it is given up", code.run(), stack[0]);
+            LOG.warn(
+                    "a step of run {} is still running after its interrupt, at {}; it is abandoned",
+                    code.run(),
+                    stack[0]);
             if (Brake.mayStop(stack)) {
                 Brake.apply(thread);
                 thread.interrupt();

@@ -95,7 +95,10 @@ final class StalledRuns {
         var stack = thread.getStackTrace();
         // A step is never interrupted, even while it computes: its call may be on its way to a partner.
         if (new BodyWatch(null, PekkoRunHost.class).isAuthors(stack, false) && Brake.mayStop(stack)) {
-            LOG.warn("the code of run {} goes on after its attempt has ended, at {}; it is stopped", run, stack[0]);
+            LOG.warn(
+                    "the code of run {} is still running after its attempt has ended, at {}; it is stopped",
+                    run,
+                    stack[0]);
             Brake.apply(thread);
             thread.interrupt();
         }

@@ -163,7 +163,7 @@ class VerbRefusalsTest {
     void aPrivatePayload() {
         refused(
                 "@Noun public record Account(String id) { @Verb private record Moved(String id) {} }",
-                "KON-1020 Account.Moved is private, but its word must see it; remove `private`");
+                "KON-1020 Account.Moved is private, but the generated vocabulary must access it; remove `private`");
     }
 
     @Test

@@ -103,8 +103,9 @@ class VocabularyIncrementalTest {
                         PLAN);
 
         assertThat(late.errors())
-                .containsExactly("Late.java:2 KON-1021 acme.Late was generated after the words of acme were written;"
-                        + " declare it in a source file");
+                .containsExactly(
+                        "Late.java:2 KON-1021 acme.Late was generated after the vocabulary classes of acme were written;"
+                                + " declare it in a source file");
     }
 
     @Test

@@ -136,7 +136,7 @@ class VocabularyRefusalsTest {
 
         assertThat(result.errors())
                 .containsExactly(
-                        "Daily.java:3 KON-1019 Daily hides the word $.Daily that every vocabulary has; rename it");
+                        "Daily.java:3 KON-1019 Daily hides the member $.Daily that every vocabulary has; rename it");
     }
 
     @Test

@@ -107,7 +107,10 @@ final class VerbReader {
     private boolean isUsable(TypeElement payload) {
         var name = ComponentReader.nameOf(payload);
         if (payload.getModifiers().contains(Modifier.PRIVATE)) {
-            diagnostics.refuse(payload, "KON-1020", name + " is private, but its word must see it; remove `private`");
+            diagnostics.refuse(
+                    payload,
+                    "KON-1020",
+                    name + " is private, but the generated vocabulary must access it; remove `private`");
             return false;
         }
         if (!payload.getTypeParameters().isEmpty()) {

@@ -131,7 +131,7 @@ public final class VocabularyProcessor extends AbstractProcessor {
             diagnostics.refuse(
                     element,
                     "KON-1021",
-                    "%s was generated after the words of %s were written; declare it in a source file"
+                    "%s was generated after the vocabulary classes of %s were written; declare it in a source file"
                             .formatted(element, vocabulary));
         }
     }

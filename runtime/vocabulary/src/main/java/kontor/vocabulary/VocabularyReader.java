@@ -88,7 +88,7 @@ final class VocabularyReader {
             diagnostics.refuse(
                     noun,
                     "KON-1019",
-                    "%s hides the word $.%s that every vocabulary has; rename it"
+                    "%s hides the member $.%s that every vocabulary has; rename it"
                             .formatted(noun.getSimpleName(), noun.getSimpleName()));
         }
         return hides;

@@ -13,11 +13,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "abandoned",
         description = {
-            "List the mails, charges, webhooks and other calls after the moment that the store was restored to, and what"
-                    + " was withdrawn.",
+            "List the emails, charges, webhooks, other external calls and revocations that happened after the restore point.",
             "",
-            "REPEATS says why one may happen again: run (cancel the origin), message, schedule; back means that a"
-                    + " withdrawal is undone. The last second before a disk died cannot be in the list."
+            "The REPEATS column says why a call may be made again: because of an open run (cancel the run in ORIGIN"
+                    + " to prevent it), a pending message or a schedule. The value 'back' marks a revocation that"
+                    + " the restore has undone. Calls from the last second before a disk failure are not listed,"
+                    + " because they never reached the backup."
         },
         footer = {"", "Example: ./kontor abandoned --all"})
 final class AbandonedCommand extends ListingCommand {

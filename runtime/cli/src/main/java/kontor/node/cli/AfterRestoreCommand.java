@@ -13,10 +13,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "after-restore",
         description = {
-            "Tell a store that it was restored, so that it repeats no id, and list what the restore brings back.",
+            "Mark a store as restored so that it does not reuse ids, and list what the restore has reactivated.",
             "",
-            "Run it while all nodes are stopped, after restoring PostgreSQL, Cassandra or a snapshot of a disk. A node notices a backup"
-                    + " or a copied data folder by itself. Doing it twice does no harm."
+            "Run this while all nodes are stopped, after restoring PostgreSQL, Cassandra or a disk snapshot. A node"
+                    + " detects a Kontor backup or a copied data folder automatically. The command is safe to repeat."
         },
         footer = {"", "Example: ./kontor after-restore --conf production.conf"})
 final class AfterRestoreCommand extends BaseCommand {

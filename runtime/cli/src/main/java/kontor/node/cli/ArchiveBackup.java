@@ -50,9 +50,8 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
                     .make(beside, progress::update, notice -> progress.done(Text.plain(notice)));
             files.prune(copies, Instant.now(), retention);
             if (!isKnownToNodes() && keys.hasKeys()) {
-                progress.done(
-                        Code.FORGETTING_NOT_IN_BACKUP + " this place is not backup.to, so a person who is forgotten"
-                                + " stays in it until the next backup into it; set backup.to on the nodes and here");
+                progress.done(Code.FORGETTING_NOT_IN_BACKUP + " this destination is not backup.to, so an erased person"
+                        + " stays readable in it until the next backup to it; set backup.to on the nodes and here");
             }
             return json ? json(result) : text(result);
         } finally {

@@ -40,7 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backtest",
         description = {
-            "Play the messages of a past period into other business jars, and show what would have differed; nothing is changed or sent.",
+            "Replay the messages of a past period against other business jars, and show how the results would have"
+                    + " differed. Nothing is changed or sent.",
             "",
             "Reads from a running node, or from the store with --data or --conf. Exits with 1 if something differs."
         },
@@ -67,18 +68,19 @@ final class BacktestCommand extends WhatIfCommand {
             names = "--until",
             paramLabel = "TIME",
             converter = DayOrMoment.class,
-            description = "The time before which the period ends; the present by default.")
+            description = "The end of the period (exclusive). The default is now.")
     private @Nullable Instant until;
 
     @Option(
             names = "--corrections",
             paramLabel = "FILE",
             description =
-                    "Write the rows that would differ, for kontor import: as CSV if the name ends in .csv, otherwise as JSON.")
+                    "Write the rows that would differ to a file for kontor import. The format is CSV if the name ends"
+                            + " in .csv, and JSON otherwise.")
     private @Nullable Path corrections;
 
     // Makes --business target/*.jar work when the shell expands it to several jars.
-    @Parameters(arity = "0..*", paramLabel = "JAR", description = "Further jars of the release.")
+    @Parameters(arity = "0..*", paramLabel = "JAR", description = "Additional jars of the release.")
     private List<Path> more = new ArrayList<>();
 
     /** Reads the end of a period. The store's clock decides what lies in the future. */

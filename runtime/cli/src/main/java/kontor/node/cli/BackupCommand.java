@@ -23,16 +23,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Write a consistent snapshot of the store to a new file, whether or not the node is running.",
+            "Write a consistent backup of the store, whether or not the node is running.",
             "",
-            "Run it on the machine that has the data folder. The copy is verified, and appears complete or not at all. To"
-                    + " restore, put it into an empty folder as kontor.db and start a node there.",
+            "For the embedded store, run this on the machine that has the data folder. The backup is a single file,"
+                    + " which is verified and created atomically. To restore it, copy it into an empty folder as"
+                    + " kontor.db and start a node there.",
             "",
-            "A cluster's store is written as an archive into a folder or s3://BUCKET/PATH, by default backup.to, while its"
-                    + " nodes run. Callers wait for a moment, and are not refused.",
+            "A cluster is backed up while its nodes run, as an archive in a folder or at s3://BUCKET/PATH (backup.to"
+                    + " by default). Requests are delayed briefly, but not refused.",
             "",
-            "With --verify, rehearse a restore of the continuous or a cluster's backup in the temporary folder, and read all its older pieces."
-                    + " Exits with 1 on a fault."
+            "With --verify, the command tests a continuous or cluster backup: it restores the backup into the"
+                    + " temporary folder and reads all of its older files. Exits with 1 if it finds a problem."
         },
         footer = {
             "",
@@ -52,27 +53,32 @@ final class BackupCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "FILE",
             description =
-                    "The file to create; it must not exist. For a cluster: the place. With --verify: the same as --from.")
+                    "The file to create, which must not exist. For a cluster, this is the backup destination. With"
+                            + " --verify, it means the same as --from.")
     private @Nullable String target;
 
-    @Option(names = "--verify", description = "Check the continuous or a cluster's backup instead.")
+    @Option(names = "--verify", description = "Verify a continuous or cluster backup instead of writing a backup.")
     private boolean verify;
 
-    @Option(names = "--from", paramLabel = "PLACE", description = "The backup to verify. By default backup.to.")
+    @Option(
+            names = "--from",
+            paramLabel = "DESTINATION",
+            description = "The backup destination to verify. The default is backup.to.")
     private @Nullable String from;
 
     @Option(
             names = "--newer-than",
             paramLabel = "TIME",
             converter = MomentConverter.class,
-            description = "With --verify: exit with 1 if the backup ends before this moment, or age such as 1h.")
+            description =
+                    "With --verify, exit with 1 if the backup is older than this time, or than an age such as 1h.")
     private @Nullable Instant newerThan;
 
     @Option(
             names = "--json",
-            description =
-                    "Print a JSON object with file and bytes; for a cluster: archive, moment, bytes, nodes, heldMillis and dropped;"
-                            + " with --verify: intact, moment, entities and problems.")
+            description = "Print a JSON object with the fields file and bytes. For a cluster, the fields are archive,"
+                    + " moment, bytes, nodes, heldMillis and dropped. With --verify, they are intact,"
+                    + " moment, entities and problems.")
     private boolean json;
 
     @Override

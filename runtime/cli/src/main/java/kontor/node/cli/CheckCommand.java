@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "check",
         description = {
-            "Report what new business jars would do to the open runs and the data; nothing is changed.",
+            "Check whether new business jars are compatible with the open runs and the stored data. Nothing is changed.",
             "",
             "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, a class is missing, or data would be lost."
         },
@@ -52,12 +52,12 @@ final class CheckCommand extends NodeCommand {
     @Option(
             names = OutsideCalls.OPTION,
             description =
-                    "Execute the calls that the new code makes outside a step, such as JDBC: once more for each run."
-                            + " Without this, such rules are not tried.")
+                    "Execute the calls that the new code makes outside a step, such as JDBC calls. They are repeated"
+                            + " for every run that is checked. Without this option, such rules are skipped.")
     private boolean allowsOutsideCalls;
 
     // Makes --business target/*.jar work when the shell expands it to several jars.
-    @Parameters(arity = "0..*", paramLabel = "JAR", description = "Further jars of the release.")
+    @Parameters(arity = "0..*", paramLabel = "JAR", description = "Additional jars of the release.")
     private List<Path> more = new ArrayList<>();
 
     @Override

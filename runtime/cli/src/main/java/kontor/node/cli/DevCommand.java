@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
         name = "dev",
         description = {
             "Run the project in a folder, and reload it after each edit.",
-            "Its pom.xml or build.gradle says what it needs. Maven need not be installed; Gradle must be."
+            "Dependencies are read from pom.xml or build.gradle. A Maven project works without Maven installed, but a"
+                    + " Gradle project needs Gradle."
         },
         footer = {"", "Example: ./kontor dev my-business --port 8081"})
 final class DevCommand extends BaseCommand {

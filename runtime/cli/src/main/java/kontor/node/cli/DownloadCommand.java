@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Saves a stored file. */
 @Command(
         name = "download",
-        description = "Save a stored file. It appears complete or not at all, and replaces nothing.",
+        description = "Download a stored file. The local file is created atomically and never overwrites another.",
         footer = {"", "Example: ./kontor download file_3f1c0d5e7a9b4c2d8e6f0a1b2c3d4e5f invoice.pdf"})
 final class DownloadCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "ID", description = "The file's id.")
@@ -29,7 +29,7 @@ final class DownloadCommand extends NodeCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The file to create; by default its name, in the current folder.")
+            description = "The file to create. The default is the stored name, in the current folder.")
     private @Nullable Path target;
 
     @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "events",
         description = {
-            "List the messages, newest first; with an id, show that message; with --follow, show them as they arrive.",
+            "List messages (newest first), show one message by its id, or follow messages as they arrive.",
             "",
             "If the connection breaks, --follow resumes after the last message, without gaps or duplicates, until it is"
                     + " stopped with Ctrl-C or --limit is reached."
@@ -43,7 +43,8 @@ final class EventsCommand extends ListingCommand {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeFormat.Converter.class,
-            description = "Only later ones: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 15m, 2h, 7d.")
+            description =
+                    "Only messages after this time: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 15m, 2h, 7d.")
     private @Nullable Instant since;
 
     @Option(

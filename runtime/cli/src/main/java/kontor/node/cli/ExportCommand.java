@@ -37,13 +37,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Write all rows of these nouns, or of every noun, as one JSON object per line.",
+            "Export all rows of the given nouns (entity types), or of every noun, as one JSON object per line.",
             "",
             "Each row has its noun, id, version, times and state. The node keeps working during the export; for a"
                     + " consistent snapshot, make a backup.",
             "",
-            "With --xlsx or --csv the rows of one noun become a table for spreadsheets, which ./kontor import reads"
-                    + " again."
+            "With --xlsx or --csv, the rows of one noun are written as a spreadsheet, which ./kontor import can read back."
         },
         footer = {
             "",
@@ -60,45 +59,49 @@ final class ExportCommand extends NodeCommand {
     @Parameters(arity = "0..*", paramLabel = "NOUN", description = "The nouns; all by default.")
     private List<String> nouns = new ArrayList<>();
 
-    @Option(names = "--events", description = "The messages instead of rows.")
+    @Option(names = "--events", description = "Export messages instead of rows.")
     private boolean events;
 
     @Option(
             names = "--runs",
-            description = "The open runs, and the rows of the nouns that are named: for rehearse(...).resuming(file).")
+            description = "Export the open runs and the rows of the given nouns, for use in a test with"
+                    + " rehearse(...).resuming(file).")
     private boolean runs;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write to this new file instead of stdout; it appears complete or not at all.")
+            description = "Write to this new file instead of stdout. The file is created atomically.")
     private @Nullable Path file;
 
-    @Option(names = "--csv", description = "A table with a header, one column per field; one noun.")
+    @Option(names = "--csv", description = "Export one noun as CSV, with a header and one column per field.")
     private boolean csv;
 
-    @Option(names = "--xlsx", description = "The same table as a workbook, with cells for numbers and dates.")
+    @Option(
+            names = "--xlsx",
+            description = "Export one noun as an Excel workbook, with typed cells for numbers and dates.")
     private boolean xlsx;
 
     @Option(
             names = "--separator",
             paramLabel = "SIGN",
             converter = FormatConverters.CharacterConverter.class,
-            description = "With --csv: the cell separator, such as ; or tab; a comma by default.")
+            description = "The CSV cell separator, such as ; or tab. The default is a comma.")
     private @Nullable Character separator;
 
     @Option(
             names = "--decimal",
             paramLabel = "SIGN",
             converter = FormatConverters.CharacterConverter.class,
-            description = "With --csv: the decimal mark, a point by default.")
+            description = "The CSV decimal mark. The default is a point.")
     private @Nullable Character decimal;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
             converter = FormatConverters.EncodingConverter.class,
-            description = "With --csv: UTF-8 by default; utf-8-bom adds the mark by which spreadsheets recognize it.")
+            description = "The CSV encoding. The default is UTF-8; utf-8-bom adds the byte order mark by which"
+                    + " spreadsheets recognize it.")
     private FormatConverters.@Nullable Encoding encoding;
 
     @Override

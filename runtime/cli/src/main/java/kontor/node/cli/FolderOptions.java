@@ -12,10 +12,10 @@ public final class FolderOptions {
     @Option(
             names = "--conf",
             paramLabel = "FILE",
-            description = "Configuration file; conf/kontor.conf explains every key. Or KONTOR_CONF.")
+            description = "The configuration file; conf/kontor.conf explains every key. You can also set KONTOR_CONF.")
     private @Nullable Path conf;
 
-    @Option(names = "--data", paramLabel = "FOLDER", description = "The data folder. Or KONTOR_DATA.")
+    @Option(names = "--data", paramLabel = "FOLDER", description = "The data folder. You can also set KONTOR_DATA.")
     private @Nullable Path data;
 
     @Option(

@@ -18,9 +18,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "forecast",
         description = {
-            "Show the mails, calls and writes of the next days if no further message arrives; nothing is changed or sent.",
+            "Predict the emails, external calls and writes of the coming days, assuming that no new message arrives."
+                    + " Nothing is changed or sent.",
             "",
-            "Asks a running node, or reads the store with --data or --conf."
+            "Queries a running node, or reads the store with --data or --conf."
         },
         footer = {
             "",
@@ -39,7 +40,8 @@ final class ForecastCommand extends WhatIfCommand {
     @Option(
             names = "--subject",
             paramLabel = "ID",
-            description = "Only the runs of this id, the runs that they cause, its writes and the mails to it.")
+            description = "Show only the runs about this id, the runs that they cause, the writes to it and the"
+                    + " emails sent to it.")
     private @Nullable String subject;
 
     @Override

@@ -13,9 +13,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description = {
-            "Forget a person permanently: destroy the key of their @Personal data.",
+            "Erase a person's @Personal data permanently by destroying their encryption key (GDPR erasure).",
             "",
-            "Rows, histories, messages, runs, deliveries and backups stay, without those values. It cannot be undone; doing it twice does no harm."
+            "Rows, histories, messages, runs, deliveries and backups are kept, but the personal values in them can no"
+                    + " longer be read without a copy of the key. Erasure cannot be undone. The command is safe to repeat."
         },
         footer = {"", "Example: ./kontor forget Patient p-17"})
 final class ForgetCommand extends NodeCommand {
@@ -24,7 +25,7 @@ final class ForgetCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "NOUN", description = "The person's noun, such as Patient.")
     private String noun = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "Their id.")
+    @Parameters(index = "1", paramLabel = "ID", description = "The person's id.")
     private String id = "";
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Shows one entity. */
 @Command(
         name = "get",
-        description = "Show an entity, as it is now or as it was.",
+        description = "Show the current or an earlier state of an entity.",
         footer = {
             "",
             "Examples:",
@@ -24,20 +24,20 @@ import picocli.CommandLine.Parameters;
             "  ./kontor get Account ada@example.com --at 2026-11-01T00:00:00Z"
         })
 final class GetCommand extends NodeCommand {
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun (entity type), such as Account.")
     private String noun = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "Its id.")
+    @Parameters(index = "1", paramLabel = "ID", description = "The entity's id.")
     private String id = "";
 
-    @Option(names = "--version", paramLabel = "N", description = "As it was at this version.")
+    @Option(names = "--version", paramLabel = "N", description = "Show the state at this version.")
     private @Nullable Long version;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
             converter = TimeFormat.Converter.class,
-            description = "As it was then: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 2h.")
+            description = "Show the state at this time: 2026-11-01T00:00:00Z, 2026-11-01, or an age such as 2h.")
     private @Nullable Instant at;
 
     @Override

@@ -16,10 +16,10 @@ import picocli.CommandLine.Parameters;
         description = "Show every change of an entity in order, with what caused it.",
         footer = {"", "Example: ./kontor history Account ada@example.com"})
 final class HistoryCommand extends ListingCommand {
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun (entity type), such as Account.")
     private String noun = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "Its id.")
+    @Parameters(index = "1", paramLabel = "ID", description = "The entity's id.")
     private String id = "";
 
     @Override

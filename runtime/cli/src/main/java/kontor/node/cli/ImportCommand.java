@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Create and update the rows of a noun from a file: CSV, a workbook, a JSON array, or one JSON object"
-                    + " per line.",
+            "Create and update the rows of a noun from a file: CSV, an Excel workbook, a JSON array, or one JSON"
+                    + " object per line.",
             "",
             "Columns map to the fields of the same name. Encoding, separator, decimal mark and dates are detected;"
                     + " you are asked about anything ambiguous. Fields without a column are unchanged, and an empty"
@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
 final class ImportCommand extends NodeCommand {
     private static final int SHOWN = 3;
 
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Patient.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun (entity type), such as Patient.")
     private String noun = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "The file: .csv, .xlsx, .json or .ndjson.")
@@ -67,12 +67,14 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--dry-run",
             description =
-                    "Change nothing: show the first rows, count what would be done, and the rules that would start.")
+                    "Preview the import without changing anything: show the first rows, and count the changes and the"
+                            + " rules that would start.")
     private boolean dryRun;
 
     @Option(
             names = "--no-rules",
-            description = "Start no rule, wake no run and notify no subscriber. Needs administer on the noun.")
+            description =
+                    "Do not start rules, wake runs or notify subscribers. Requires the administer permission on the noun.")
     private boolean noRules;
 
     @Option(
@@ -81,7 +83,7 @@ final class ImportCommand extends NodeCommand {
             description = "The file for refused rows and their reasons; next to the input by default.")
     private @Nullable Path refused;
 
-    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet of a workbook that has several.")
+    @Option(names = "--sheet", paramLabel = "NAME", description = "The sheet to import, if the workbook has several.")
     private @Nullable String sheet;
 
     @Option(names = "--id", paramLabel = "COLUMN", description = "The column whose values are the ids.")
@@ -96,7 +98,7 @@ final class ImportCommand extends NodeCommand {
     @Option(names = "--skip-unknown", description = "Leave out every column that matches no field.")
     private boolean skipUnknown;
 
-    @Option(names = "--all-rows", description = "Take every row as data, also one that looks like a total or a remark.")
+    @Option(names = "--all-rows", description = "Treat every row as data, even if it looks like a total or a comment.")
     private boolean allRows;
 
     @Option(
@@ -132,7 +134,7 @@ final class ImportCommand extends NodeCommand {
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "The zone of times that have none, such as Europe/Berlin.")
+            description = "The time zone for times that specify none, such as Europe/Berlin.")
     private @Nullable ZoneId zone;
 
     @Option(

@@ -34,10 +34,11 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "keys",
         description = {
-            "Add, list, rotate and revoke keys; no restart is needed. A secret is printed once.",
+            "Add, list, rotate and revoke API keys without a restart. Each secret is printed only once.",
             "",
-            "Calls a running node, or works on the store with --data or --conf: for the first key, or after the last"
-                    + " administrator's key is lost. The first key with the role admin closes an open node."
+            "Calls a running node. With --data or --conf it works directly on the store, which lets you create the"
+                    + " first key or replace a lost administrator key. A node without keys starts to require"
+                    + " authentication once it has a key with the admin role."
         },
         footer = {
             "",
@@ -93,7 +94,7 @@ final class KeysCommand extends NodeCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "NAME",
-            description = "The key; for revoke also a person who is signed in.")
+            description = "The name of the key. For revoke, it can also be a person who is signed in.")
     private String name = "";
 
     @Option(

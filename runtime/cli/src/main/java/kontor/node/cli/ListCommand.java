@@ -25,9 +25,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         description = {
-            "List the rows of a noun; without one, the nouns.",
+            "List the rows of a noun, or list the nouns (entity types) if none is given.",
             "",
-            "Wide rows lose columns: --fields chooses, --json has all."
+            "Columns that do not fit are omitted. Choose columns with --fields, or use --json to see all of them."
         },
         footer = {
             "",
@@ -40,15 +40,19 @@ import picocli.CommandLine.Parameters;
 final class ListCommand extends ListingCommand {
     private static final int USUAL_CELL = 28;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NOUN", description = "The noun, such as Account.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "NOUN",
+            description = "The noun (entity type), such as Account.")
     private @Nullable String noun;
 
     @Option(
             names = "--where",
             paramLabel = "JSON",
             description =
-                    "Only matching rows, such as {\"status\":\"trial\"}; $eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith"
-                            + " $contains $and $or $not.")
+                    "Only matching rows, such as {\"status\":\"trial\"}. The operators are $eq $ne $gt $gte $lt $lte"
+                            + " $in $nin $exists $startsWith $contains $and $or $not.")
     private @Nullable String where;
 
     @Option(names = "--sort", paramLabel = "FIELDS", description = "Sort by these fields, such as -views,name.")

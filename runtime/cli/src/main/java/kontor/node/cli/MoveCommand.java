@@ -24,11 +24,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "move",
         description = {
-            "Move everything from one store into an empty one of any kind, and compare the two.",
+            "Migrate all data from one store to an empty store of any kind, and verify the copy.",
             "",
-            "All nodes must be stopped. No rule runs. The same command continues a move that was interrupted. The source"
-                    + " stays as it is, but is marked so that no node starts on it. Each file overrides the environment's"
-                    + " variables. See docs/move.md."
+            "All nodes must be stopped, and no rules run during the move. Repeat the command to continue an"
+                    + " interrupted move. The source keeps its data, but is marked so that no node starts on it."
+                    + " The configuration files take precedence over environment variables. See docs/move.md."
         },
         footer = {"", "Example: ./kontor move --data data --to cluster.conf"})
 final class MoveCommand extends BaseCommand {
@@ -50,10 +50,13 @@ final class MoveCommand extends BaseCommand {
             description = "A jar with the nouns, for a store that retains no release; may be given several times.")
     private List<Path> businesses = new ArrayList<>();
 
-    @Option(names = "--unmark", description = "Move nothing, and let nodes start on the source again.")
+    @Option(names = "--unmark", description = "Allow nodes to start on the source again, without moving anything.")
     private boolean unmark;
 
-    @Option(names = "--keys", description = "Move only the persons' keys, to the folder or database that --to names.")
+    @Option(
+            names = "--keys",
+            description = "Move only the encryption keys for personal data, to the folder or"
+                    + " database that --to configures.")
     private boolean keys;
 
     @Override

@@ -14,10 +14,10 @@ import picocli.CommandLine.Parameters;
 /** Writes the project of a new business. */
 @Command(
         name = "new",
-        description = "Write the project of a new business: an order, its rules, a test.",
+        description = "Create a project for a new business (application), with a sample entity, rules and a test.",
         footer = {"", "Example: ./kontor new my-business && ./kontor dev my-business"})
 final class NewCommand extends BaseCommand {
-    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder; its name becomes the project's.")
+    @Parameters(paramLabel = "FOLDER", description = "A new or empty folder. The project is named after it.")
     private Path folder = Path.of("");
 
     @Option(
@@ -26,7 +26,7 @@ final class NewCommand extends BaseCommand {
             description = "The Java package, such as com.example.orders; by default derived from the folder's name.")
     private @Nullable String pack;
 
-    @Option(names = "--gradle", description = "Write a project for Gradle 9.1 or newer, instead of Maven.")
+    @Option(names = "--gradle", description = "Create a project for Gradle 9.1 or newer, instead of Maven.")
     private boolean gradle;
 
     @Override

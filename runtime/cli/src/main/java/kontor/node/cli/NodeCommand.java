@@ -27,8 +27,8 @@ abstract class NodeCommand extends BaseCommand {
             names = "--key",
             order = 91,
             paramLabel = "KEY",
-            description = "The key, if the node requires one. Prefer KONTOR_KEY: others on this machine can see"
-                    + " arguments.")
+            description = "The API key, if the node requires one. Prefer KONTOR_KEY, because other users of this"
+                    + " machine can see command-line arguments.")
     private @Nullable String key;
 
     @Option(

@@ -9,7 +9,7 @@ public final class PortOption {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "The HTTP port, 0 for any free one. Or KONTOR_HTTP_PORT.")
+            description = "The HTTP port, or 0 for any free port. You can also set KONTOR_HTTP_PORT.")
     private @Nullable Integer port;
 
     /** Returns the configuration with this port, if one was given. */

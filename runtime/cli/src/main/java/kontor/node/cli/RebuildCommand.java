@@ -23,14 +23,15 @@ import picocli.CommandLine.Parameters;
         description = {
             "Rebuild the rows of a noun from its entities' events, using the current code.",
             "",
-            "Also computes the embeddings that semantic search lacks. The node must be stopped; on PostgreSQL or Cassandra, nodes may keep running. Events are not changed; doing it twice does no harm."
+            "Also computes the embeddings that semantic search lacks. The node must be stopped; on PostgreSQL or"
+                    + " Cassandra, nodes may keep running. Events are not changed, and the command is safe to repeat."
         },
         footer = {"", "Example: ./kontor rebuild Account"})
 final class RebuildCommand extends BaseCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun (entity type), such as Account.")
     private String noun = "";
 
     @Option(names = "--json", description = "Print a JSON object with noun, rows and embedded.")

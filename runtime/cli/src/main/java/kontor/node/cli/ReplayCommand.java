@@ -12,16 +12,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replay",
         description = {
-            "Fold an entity's history through today's code and compare it with what is stored and live.",
+            "Replay an entity's history with the current code, and compare the result with its stored and live state.",
             "",
             "Nothing is changed. Exits with 1 if something differs."
         },
         footer = {"", "Example: ./kontor replay Account ada@example.com"})
 final class ReplayCommand extends NodeCommand {
-    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun, such as Account.")
+    @Parameters(index = "0", paramLabel = "NOUN", description = "The noun (entity type), such as Account.")
     private String noun = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "Its id.")
+    @Parameters(index = "1", paramLabel = "ID", description = "The entity's id.")
     private String id = "";
 
     @Override

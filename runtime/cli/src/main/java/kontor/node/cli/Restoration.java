@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Restores a continuous backup into a working folder and verifies the result, for {@code restore} and for its rehearsal. */
 final class Restoration {
-    static final String NO_PLACE = "name the backup with --from PLACE, or set backup.to";
+    static final String NO_PLACE = "name the backup with --from DESTINATION, or set backup.to";
 
     private final NodeConfig config;
     private final Place place;

@@ -19,11 +19,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description = {
-            "Restore the continuous backup into an empty data folder, as it was last or at a moment.",
-            "A cluster's backup is restored into any empty store: that of --data, or the one that --conf configures.",
+            "Restore a continuous backup into an empty data folder, at its latest state or at an earlier time"
+                    + " (point-in-time recovery).",
+            "A cluster backup can be restored into any empty store, which you select with --data or --conf.",
             "",
-            "The store is verified before the command ends, and the backup is only read. A piece that is missing, cut or"
-                    + " altered is named, with the last moment that can be reached."
+            "The restored store is verified, and the backup is never modified. If a backup file is missing, truncated"
+                    + " or altered, the command reports it together with the latest time that can still be restored."
         },
         footer = {
             "",
@@ -37,8 +38,9 @@ final class RestoreCommand extends BaseCommand {
 
     @Option(
             names = "--from",
-            paramLabel = "PLACE",
-            description = "The backup: a folder or s3://BUCKET/PATH. By default backup.to.")
+            paramLabel = "DESTINATION",
+            description =
+                    "The backup destination to restore from: a folder or s3://BUCKET/PATH. The default is backup.to.")
     private @Nullable String from;
 
     @Option(
@@ -46,14 +48,15 @@ final class RestoreCommand extends BaseCommand {
             paramLabel = "TIME",
             converter = MomentConverter.class,
             description =
-                    "The moment, as 2026-11-29T14:01:00Z, '2026-11-29 14:01 Europe/Berlin', '14:01 UTC', or an age"
-                            + " such as 15m. By default the newest.")
+                    "The time to restore to: 2026-11-29T14:01:00Z, '2026-11-29 14:01 Europe/Berlin', '14:01 UTC', or"
+                            + " an age such as 15m. The default is the latest state.")
     private @Nullable Instant at;
 
     @Option(
             names = "--accept-damage",
             description =
-                    "Keep a store that fails its verification, as with a broken history or a missing key of a person.")
+                    "Keep the restored store even if it fails verification, for example because a history is damaged"
+                            + " or a person's encryption key is missing.")
     private boolean acceptDamage;
 
     @Option(names = "--json", description = "Print a JSON object with data, moment, timeline, entities and problems.")

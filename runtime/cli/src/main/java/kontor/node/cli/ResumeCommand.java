@@ -15,10 +15,10 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "resume",
         description = {
-            "Let a paused node run its rules, schedules and deliveries, and all other nodes of its cluster.",
+            "Resume rules, schedules and deliveries on a paused node and on all other nodes of its cluster.",
             "",
-            "After a restore read ./kontor abandoned first. With --data or --conf it changes the store itself: that of a"
-                    + " stopped node, or of a cluster. Doing it twice does no harm."
+            "After a restore, review ./kontor abandoned first. With --data or --conf, the command works directly on"
+                    + " the store of a stopped node or of a cluster. It is safe to repeat."
         },
         footer = {"", "Example: ./kontor resume"})
 final class ResumeCommand extends NodeCommand {

@@ -56,11 +56,14 @@ public final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--paused",
-            description = "Run no rule, schedule or delivery until ./kontor resume, also after a restart and on the"
-                    + " other nodes of a cluster.")
+            description = "Pause all rules, schedules and deliveries until ./kontor resume. The pause survives"
+                    + " restarts and applies to all nodes of a cluster.")
     private boolean paused;
 
-    @Option(names = "--training", hidden = true, description = "Answer a few requests and stop, for kontor aot.")
+    @Option(
+            names = "--training",
+            hidden = true,
+            description = "Serve a few requests and stop. kontor aot uses this to build the start-up cache.")
     private boolean training;
 
     @Override

@@ -70,7 +70,7 @@ abstract class RunOperation extends NodeCommand {
     /** Wakes a run. */
     @Command(
             name = "wake",
-            description = "Wake a sleeping or retrying run now instead of at its time.",
+            description = "Wake a sleeping or retrying run immediately.",
             footer = {"", "Example: ./kontor runs --state sleeping, then ./kontor wake RUN"})
     static final class Wake extends RunOperation {
         Wake() {

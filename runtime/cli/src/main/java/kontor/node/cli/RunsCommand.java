@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "runs",
         description = {
-            "List the runs of rules, newest first; with an id, show that run with every step.",
+            "List runs (workflow executions), newest first, or show one run with all its steps.",
             "",
-            "With --follow it waits for the run's end, and exits with 1 unless it is completed."
+            "With --follow, waits until the run ends, and exits with 1 unless it completed."
         },
         footer = {
             "",
@@ -42,7 +42,8 @@ final class RunsCommand extends ListingCommand {
             names = "--state",
             paramLabel = "STATE",
             completionCandidates = States.class,
-            description = "running, sleeping, waiting, blocked, retrying, completed, failed, refused or cancelled.")
+            description = "Only runs in this state: running, sleeping, waiting, blocked, retrying, completed, failed,"
+                    + " refused or cancelled.")
     private @Nullable String state;
 
     /** The names of the states, for shell completion. */
@@ -56,12 +57,12 @@ final class RunsCommand extends ListingCommand {
     @Option(names = "--rule", paramLabel = "RULE", description = "Only runs of this rule.")
     private @Nullable String rule;
 
-    @Option(names = "--release", paramLabel = "RELEASE", description = "Only runs that follow this release.")
+    @Option(names = "--release", paramLabel = "RELEASE", description = "Only runs that use this release.")
     private @Nullable String release;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Wait until this run has ended; shows the progress of an each.")
+            description = "Wait until the run has ended, showing the progress of its each(...) loop.")
     private boolean follow;
 
     @Override

@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "schedules",
         description = {
-            "List the scheduled rules, each with its next tick and the outcome of its last.",
+            "List the scheduled rules with their next execution time and last outcome.",
             "",
-            "next lists a rule's next five ticks. run runs it now, in addition to its schedule. pause skips its ticks"
-                    + " until it is resumed."
+            "'next' lists a rule's next five execution times. 'run' runs the rule now, in addition to its schedule."
+                    + " 'pause' skips its executions until you use 'resume'."
         },
         footer = {
             "",
@@ -44,10 +44,14 @@ final class SchedulesCommand extends NodeCommand {
         }
     }
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "next|run|pause|resume", description = "What to do with one.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "next|run|pause|resume",
+            description = "The action to apply to a schedule.")
     private @Nullable Action action;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "RULE", description = "The rule whose schedule it is.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "RULE", description = "The scheduled rule.")
     private @Nullable String rule;
 
     @Override

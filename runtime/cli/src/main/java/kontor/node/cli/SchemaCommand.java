@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
         description = {
             "Create the schema or keyspace and the tables of a cluster's store, or upgrade them to this version.",
             "",
-            "The address comes from the configuration, KONTOR_POSTGRES_URL or KONTOR_CASSANDRA_CONTACT_POINTS. On PostgreSQL a node does this itself. On Cassandra, run it once before the first node starts, and before nodes with new nouns or fields start. Existing data stays; a noun's rows are rebuilt if the type or index of a field has changed. Doing it twice does no harm."
+            "The address comes from the configuration, KONTOR_POSTGRES_URL or KONTOR_CASSANDRA_CONTACT_POINTS. On"
+                    + " PostgreSQL a node does this itself. On Cassandra, run it once before the first node starts,"
+                    + " and before nodes with new nouns or fields start. Existing data is kept; a noun's rows are"
+                    + " rebuilt if the type or index of a field has changed. The command is safe to repeat."
         },
         footer = {"", "Example: ./kontor schema --business my-business/target/my-business.jar"})
 final class SchemaCommand extends BaseCommand {

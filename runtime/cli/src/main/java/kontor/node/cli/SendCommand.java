@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "send",
         description = {
-            "Send a message, an event or a command.",
+            "Send a message (an event or a command).",
             "",
-            "It is on disk before this returns. With --wait it blocks until the runs that it started have ended, and"
-                    + " exits with 1 if one of them failed."
+            "The message is on disk before this command returns. With --wait, it blocks until the runs that the"
+                    + " message started have ended, and exits with 1 if one of them failed."
         },
         footer = {
             "",
@@ -41,16 +41,22 @@ final class SendCommand extends NodeCommand {
             arity = "0..1",
             defaultValue = "{}",
             paramLabel = "JSON|@file|-",
-            description = "The data: JSON, @file, or - for stdin. An empty object when left out.")
+            description = "The data: JSON, @file, or - for stdin. The default is an empty object.")
     private String data = "{}";
 
-    @Option(names = "--id", paramLabel = "ID", description = "Its id. The same id again is the same message.")
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "The message id, which acts as an idempotency key: sending it again has no further effect.")
     private @Nullable String id;
 
     @Option(names = "--subject", paramLabel = "SUBJECT", description = "The id that the message is about.")
     private @Nullable String subject;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "Wait for its runs, 0 to 60 seconds.")
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "Wait up to this many seconds (0 to 60) for the message's runs to end.")
     private @Nullable Integer wait;
 
     @Override

@@ -15,19 +15,19 @@ import picocli.CommandLine.Parameters;
 /** Stores a file. */
 @Command(
         name = "upload",
-        description = "Store a file, and print its id, which a message or an entity can then name.",
+        description = "Upload a file and print its id, which messages and entities can then refer to.",
         footer = {"", "Example: ./kontor upload roof.jpg"})
 final class UploadCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The file to store.")
     private Path file = Path.of("");
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Its name; by default that of FILE.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name to store. The default is the name of FILE.")
     private @Nullable String name;
 
     @Option(
             names = "--type",
             paramLabel = "TYPE",
-            description = "Its media type; by default the node tells it from content and name.")
+            description = "The media type. By default, the node detects it from the content and the name.")
     private String type = "application/octet-stream";
 
     @Override

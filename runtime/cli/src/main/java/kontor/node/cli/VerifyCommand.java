@@ -33,9 +33,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Check that the histories are as they were written, and that the rows follow from them.",
+            "Check that no entity history has been altered, and that the rows match the histories.",
             "",
-            "Queries a running node, or reads the store with --data or --conf, even while a node is running. Nothing is changed, and no key of a person is needed. Exits with 1 and names the first altered place of each entity."
+            "Queries a running node, or reads the store with --data or --conf, even while a node is running. Nothing"
+                    + " is changed, and no encryption keys are needed. If data was altered, reports the first"
+                    + " alteration of each entity and exits with 1."
         },
         footer = {"", "Examples:", "  ./kontor verify", "  ./kontor verify Patient --data /var/lib/kontor"})
 final class VerifyCommand extends NodeCommand {

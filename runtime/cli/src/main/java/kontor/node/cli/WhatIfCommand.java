@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** A command whose report is printed as tables or JSON, and can be written as a page. */
 abstract class WhatIfCommand extends NodeCommand {
-    @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as one page with plots.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write the report as an HTML page with charts.")
     private @Nullable Path html;
 
     /** Refuses, before the work begins, a page that could not be written at its end. */

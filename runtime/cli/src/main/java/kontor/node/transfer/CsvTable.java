@@ -100,7 +100,7 @@ final class CsvTable implements Table {
                 ? "a cell has more than " + CsvFormat.MAX_RECORD + " characters; is its closing quote missing?"
                 : reason.toLowerCase(Locale.ROOT).contains("unclosed")
                         ? "a quote opens and the file ends before it closes; was the file cut off?"
-                        : "a cell goes on after its closing quote; put the whole cell in quotes, and double those inside it";
+                        : "a cell continues after its closing quote; put the whole cell in quotes, and double those inside it";
         return new KontorException(Code.UNREADABLE_IMPORT, where + ": " + why, failure);
     }
 

@@ -149,7 +149,7 @@ final class KeysInDatabaseTest {
 
         assertThatThrownBy(() -> start(both))
                 .asString()
-                .contains("KON-1001", "two places")
+                .contains("KON-1001", "is configured twice")
                 .doesNotContain("hidden");
     }
 }

@@ -271,7 +271,7 @@ final class ForgettingTest {
     @Test
     void forgettingSaysWhenItCannotKeepItsPromise() {
         assertThat(forget("Client", "legacy").err()).contains("KON-3605", "up to version 1");
-        assertThat(forget("Client", "nobody").err()).contains("KON-2404", "nothing was forgotten");
+        assertThat(forget("Client", "nobody").err()).contains("KON-2404", "nothing was erased");
         assertThat(forget("Delivery", "d-1").err()).contains("KON-3606", "one of: Client");
         assertThat(desk.call("DELETE", "/db/Visit/v-1?forget", "").path("code").asText())
                 .isEqualTo("KON-3606");

@@ -244,7 +244,7 @@ class MisreadsTest {
     @Test
     void aStrayQuoteIsRefusedWithItsLineAndCause() {
         assertThatThrownBy(() -> read("id,lastName,firstName / a,Ada,x / b,\"Big\" Joe,y"))
-                .hasMessageContaining("line 3: a cell goes on after its closing quote");
+                .hasMessageContaining("line 3: a cell continues after its closing quote");
         assertThatThrownBy(() -> read("id,lastName / a,Ada / b,\"Bo")).hasMessageContaining("line 3: a quote opens");
     }
 

@@ -75,7 +75,7 @@ record ValidatedRequest(
         if (!url.username().isEmpty() || !url.password().isEmpty()) {
             throw malformed(
                     "the address has a user or password in it",
-                    "none, because requests are recorded; fetch.credentials in the configuration is the place for them");
+                    "none, because requests are recorded; configure them in fetch.credentials");
         }
         return url;
     }

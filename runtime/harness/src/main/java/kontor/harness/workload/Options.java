@@ -54,36 +54,45 @@ public final class Options {
             names = "--peer",
             split = ",",
             paramLabel = "PEER",
-            description = "postgres, restate (as it comes and tuned), dbos")
+            description = "The systems to compare with: postgres, restate (default and tuned settings) or dbos.")
     List<Peer> peers = List.of();
 
     @Option(
             names = "--store",
             split = ",",
             paramLabel = "STORE",
-            description = "of track, hot, the signups, import, soak and failover: embedded, postgres, cassandra")
+            description =
+                    "The stores for track, hot, the signups, import, soak and failover: embedded, postgres or cassandra.")
     private List<Store> stores = List.of();
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "rounds for each contender: 3; of sleep-1m, each-1m, import and gate: 1; of soak: 60")
+            description = "The number of rounds per system. The default is 3, but 1 for sleep-1m, each-1m, import and"
+                    + " gate, and 60 for soak.")
     @Nullable
     Integer rounds;
 
-    @Option(names = "--seconds", paramLabel = "S", description = "length of a round: 10")
+    @Option(names = "--seconds", paramLabel = "S", description = "The length of a round in seconds; 10 by default.")
     double seconds = 10;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
-            description = "seconds of load for each contender before its rounds: 60")
+            description = "The seconds of warm-up load per system; 60 by default.")
     double warmUp = 60;
 
-    @Option(names = "--connections", paramLabel = "N", description = "connections of saturation and open load: 64")
+    @Option(
+            names = "--connections",
+            paramLabel = "N",
+            description = "The number of connections for the saturation and open loads; 64 by default.")
     int connections = 64;
 
-    @Option(names = "--load", split = ",", paramLabel = "LOAD", description = "saturation, single, open: all three")
+    @Option(
+            names = "--load",
+            split = ",",
+            paramLabel = "LOAD",
+            description = "The loads to run: saturation, single or open; all three by default.")
     List<Phase> phases = List.of(Phase.values());
 
     @Option(
@@ -91,25 +100,30 @@ public final class Options {
             split = ",",
             paramLabel = "N",
             converter = Count.class,
-            description = "requests a second of the open load: half of the slowest contender's throughput")
+            description = "The requests per second of the open load. The default is half the throughput of the"
+                    + " slowest system.")
     List<Long> rates = List.of();
 
-    @Option(names = "--keys", paramLabel = "N", converter = Count.class, description = "counters of track: 1000")
+    @Option(
+            names = "--keys",
+            paramLabel = "N",
+            converter = Count.class,
+            description = "The number of counters for track; 1000 by default.")
     long keys = 1_000;
 
     @Option(
             names = "--size",
             paramLabel = "N",
             converter = Count.class,
-            description = "rows, or sleeping or waiting runs: 1m; of wake: 500k; of import, search and growth: 100k;"
-                    + " of gate: 10k")
+            description = "The number of rows, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
+                    + " 100k for import, search and growth, and 10k for gate.")
     @Nullable
     Long size;
 
     @Option(
             names = "--due",
             paramLabel = "S",
-            description = "seconds from the start of the fill until the sleepers wake: estimated")
+            description = "The seconds from the start of loading until the sleeping runs wake; estimated by default.")
     @Nullable
     Double due;
 
@@ -117,73 +131,78 @@ public final class Options {
             names = "--over",
             split = ",",
             paramLabel = "CURVE",
-            description = "of growth: keys, rows, sleepers, connections")
+            description = "The quantities that growth varies: keys, rows, sleepers or connections.")
     List<Curve> curves = List.of(Curve.values());
 
     @Option(
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "of track, hot and failover: clusters on one Cassandra, or on --store, such as 1,2,3")
+            description = "The cluster sizes for track, hot and failover, such as 1,2,3. The nodes share one"
+                    + " Cassandra server, or the store given with --store.")
     List<Integer> nodes = List.of();
 
     @Option(
             names = "--kontor",
             paramLabel = "PATH",
-            description = "the installation or node jar to measure: that of these sources")
+            description = "The installation or node jar to measure. The default is the build of this checkout.")
     @Nullable
     Path kontor;
 
     @Option(
             names = "--against",
             paramLabel = "PATH",
-            description = "a second installation or node jar, which takes turns")
+            description = "A second installation or node jar, measured in alternating rounds.")
     @Nullable
     Path against;
 
-    @Option(names = "--jvm", paramLabel = "FLAGS", description = "JVM flags of the nodes")
+    @Option(names = "--jvm", paramLabel = "FLAGS", description = "The JVM flags of the nodes.")
     List<String> jvm = List.of();
 
     @Option(
             names = "--against-jvm",
             paramLabel = "FLAGS",
-            description = "JVM flags of the second one, instead of --jvm")
+            description = "The JVM flags for --against, instead of those of --jvm.")
     List<String> againstJvm = List.of();
 
-    @Option(names = "--cache", description = "trains the start-up cache, and starts the nodes with it")
+    @Option(names = "--cache", description = "Build the start-up cache and start the nodes with it.")
     boolean cache;
 
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "of track and hot: a running node without keys, instead of a new one")
+            description =
+                    "For track and hot, use this running node instead of starting one. It must not require API keys.")
     @Nullable
     URI url;
 
-    @Option(names = "--filter", paramLabel = "REGEX", description = "of jmh: only the benchmarks whose names match")
+    @Option(
+            names = "--filter",
+            paramLabel = "REGEX",
+            description = "For jmh, run only the benchmarks whose names match.")
     Pattern filter = Pattern.compile(".*");
 
     // Many systems keep /tmp in memory, where an fsync is free.
     @Option(
             names = "--data",
             paramLabel = "FOLDER",
-            description = "where the temporary folder goes, on a real disk: /var/tmp")
+            description = "The parent of the temporary folder, which must be on a real disk; /var/tmp by default.")
     Path data = Path.of("/var/tmp");
 
-    @Option(names = "--keep", description = "leaves the temporary folder behind, with data and logs")
+    @Option(names = "--keep", description = "Keep the temporary folder with its data and logs.")
     boolean keep;
 
     @Option(
             names = "--reuse",
             paramLabel = "FOLDER",
-            description = "keeps the rows of query, each-1m and search for later calls")
+            description = "Keep the rows of query, each-1m and search in this folder for later invocations.")
     @Nullable
     Path reuse;
 
     @Option(
             names = "--plots",
             paramLabel = "FOLDER",
-            description = "where growth and soak write their plots: target/bench")
+            description = "The folder for the charts of growth and soak; target/bench by default.")
     @Nullable
     Path plots;
 

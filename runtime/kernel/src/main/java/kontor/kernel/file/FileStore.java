@@ -40,8 +40,7 @@ public interface FileStore {
     }
 
     static KontorException forgotten(String id) {
-        return new KontorException(
-                Code.FILE_FORGOTTEN, "the file " + id + " was deleted when its person was forgotten");
+        return new KontorException(Code.FILE_FORGOTTEN, "the file " + id + " was deleted when its person was erased");
     }
 
     /** Refuses (KON-1810) a validity that no link may have. */

@@ -64,7 +64,7 @@ public record OutsideCall(
         if (reach != null) {
             return reach.what() + " outside a step";
         }
-        return call.equals(SECRET) ? "reads a secret outside a step" : "uses a word inside a step's body";
+        return call.equals(SECRET) ? "reads a secret outside a step" : "uses an SDK operation inside a step's body";
     }
 
     /** Returns the warning, which begins with its code. */

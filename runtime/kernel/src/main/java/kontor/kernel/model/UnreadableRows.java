@@ -53,8 +53,9 @@ public final class UnreadableRows {
             }
         }
         var remedy = problem instanceof NoUncheckedConstructor
-                ? "A node reads the row of a forgotten person without the constructor's checks, but cannot for a record on"
-                        + " its own class path, as in a rehearsal: let the constructor accept null, 0 and false for personal values"
+                ? "A node reads the row of an erased person without the constructor's checks, but cannot for a record"
+                        + " on its own class path, as in a rehearsal: let the constructor accept null, 0 and false"
+                        + " for personal values"
                 : "Correct the row with PATCH /db/NOUN/ID or delete it, then retry the run";
         throw new KontorException(
                 Code.BODY_MISFIT, what + place(problem) + ": " + problem.getOriginalMessage() + ". " + remedy);

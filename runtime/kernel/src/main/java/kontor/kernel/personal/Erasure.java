@@ -52,9 +52,9 @@ public final class Erasure {
         return leavesWork
                 ? new Outcome.Refused(
                         RUN_FAILED,
-                        "a person in this run's record was forgotten, so it can neither continue nor be undone. Look at its"
-                                + " steps, do what is left manually, then cancel it")
-                : new Outcome.Refused(RUN_ENDED, "the person that this run is about was forgotten, so it ends here");
+                        "a person in this run's record was erased, so it can neither continue nor be undone. Look at"
+                                + " its steps, do what is left manually, then cancel it")
+                : new Outcome.Refused(RUN_ENDED, "the person that this run is about was erased, so it ends here");
     }
 
     // A person whom the run has first met in a branch is not the one that the run is about.
@@ -71,7 +71,7 @@ public final class Erasure {
         var persons = data.persons();
         return new Outcome.Refused(
                 Code.NO_PERSONAL_DATA,
-                noun.name() + " has no @Personal data of its own, so nothing was forgotten; "
+                noun.name() + " has no @Personal data of its own, so nothing was erased; "
                         + (persons.isEmpty()
                                 ? "mark the components that are personal"
                                 : "name the person, who is one of: " + String.join(", ", persons)));
@@ -80,14 +80,14 @@ public final class Erasure {
     /** Returns the refusal to forget a person of whom nothing is stored, which usually means a mistyped id. */
     public static Outcome.Refused unknown(NounModel noun, String id) {
         return new Outcome.Refused(
-                Code.NO_ENTITY, "there has never been a " + noun.name() + " '" + id + "', so nothing was forgotten");
+                Code.NO_ENTITY, "there has never been a " + noun.name() + " '" + id + "', so nothing was erased");
     }
 
     /** Returns the refusal of a write that contains personal values of a forgotten person. */
     public static Outcome.Refused ofWrite(NounModel noun, String id) {
         return new Outcome.Refused(
                 Code.WRITE_OF_FORGOTTEN,
-                noun.name() + " '" + id + "' would get personal data of a person who was forgotten. Leave the personal"
+                noun.name() + " '" + id + "' would get personal data of a person who was erased. Leave the personal"
                         + " fields out; a person who returns needs a new id");
     }
 }

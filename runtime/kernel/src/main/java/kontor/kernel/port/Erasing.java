@@ -17,7 +17,7 @@ public interface Erasing {
      */
     default CompletionStage<Outcome> forget(String noun, String id) {
         return CompletableFuture.completedStage(new Outcome.Refused(
-                Code.NO_PERSONAL_DATA, "this store keeps no keys of persons, so nothing was forgotten"));
+                Code.NO_PERSONAL_DATA, "this store keeps no encryption keys for personal data, so nothing was erased"));
     }
 
     /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */

@@ -61,8 +61,7 @@ final class BatchInput {
         }
         if (payloads.isEmpty()) {
             journal.finish(new End.Stopped(
-                    Code.PERSON_FORGOTTEN,
-                    "the persons of all messages in this batch were forgotten, so it ends here"));
+                    Code.PERSON_FORGOTTEN, "the persons of all messages in this batch were erased, so it ends here"));
         }
         return own.as(own.type(), payloads);
     }

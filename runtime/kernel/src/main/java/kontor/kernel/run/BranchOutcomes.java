@@ -117,8 +117,8 @@ final class BranchOutcomes {
             throw new KontorException(
                     Code.BRANCHES_TIMED_OUT,
                     late + " of " + call.items().size() + " branches of " + call.title()
-                            + " had not ended at its timeout, and were stopped; allow more time, catch this, or go on"
-                            + " without them by atOnce(n).timeout(…).partial()");
+                            + " had not ended at its timeout, and were stopped; allow more time, catch this, or"
+                            + " continue without them by using atOnce(n).timeout(…).partial()");
         }
     }
 

@@ -107,7 +107,7 @@ final class BatchMembers {
     }
 
     private void endForgotten(ActiveRun active, Instant now, Out out) {
-        var error = new Refused(Code.PERSON_FORGOTTEN, "its person was forgotten, so it has left its batch");
+        var error = new Refused(Code.PERSON_FORGOTTEN, "its person was erased, so it has left its batch");
         show(active, active.run().ended(RunState.REFUSED, now, error, null), now, out);
     }
 

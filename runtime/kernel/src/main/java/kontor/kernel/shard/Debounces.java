@@ -24,7 +24,7 @@ final class Debounces {
     /** The error of a run that is {@link Status#DROPPED}. */
     static final Refused DROPPED = new Refused(
             Code.SUPERSEDED_IN_VAIN,
-            "a newer message took its place, and that run did not complete; look at the run that its result names");
+            "a newer message replaced it, and that run did not complete; look at the run that its result names");
 
     /** Runs that can pass the news on before they are read. Without this, a long chain would take a read for each link. */
     private final Deque<String> settled = new ArrayDeque<>();

@@ -180,7 +180,7 @@ class OutsideScanTest {
         assertThat(calls).extracting(OutsideCall::call).containsExactly("api.fetch", "api.slack.send", "step", "sleep");
         assertThat(calls.getLast().toString())
                 .startsWith(
-                        "KON-1132 rule Yard.words uses a word inside a step's body: sleep (Shop.java:4), by way of");
+                        "KON-1132 rule Yard.words uses an SDK operation inside a step's body: sleep (Shop.java:4), by way of");
     }
 
     @Test

@@ -31,7 +31,7 @@ final class PersonalSection {
         if (folder != null && database != null) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
-                    "the persons' keys have two places, " + folder + " and " + database.address()
+                    "key storage for personal data is configured twice, as " + folder + " and " + database.address()
                             + "; name one. ./kontor move --keys takes them from one to the other");
         }
         return new PersonalSettings(folder, masterKeys, database);

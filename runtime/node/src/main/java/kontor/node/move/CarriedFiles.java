@@ -31,12 +31,12 @@ public record CarriedFiles(JournalStore store, PersonalSettings keys, Path spool
     /** Returns the place of a configuration's files. Refused (KON-1805) if it has none. */
     public static Place placeOf(NodeConfig config) {
         return FilesSection.place(config)
-                .orElseThrow(
-                        () -> new KontorException(
-                                Code.NO_PLACE_FOR_FILES,
-                                "the store has files, and the configuration of "
-                                        + config.store().place() + " has no place for them;"
-                                        + " set kontor.files.place (KONTOR_FILES_PLACE) to s3://BUCKET/PATH, or to a folder that all nodes share"));
+                .orElseThrow(() -> new KontorException(
+                        Code.NO_PLACE_FOR_FILES,
+                        "the store has files, and the configuration of "
+                                + config.store().place() + " has no file storage for them; set"
+                                + " kontor.files.place (KONTOR_FILES_PLACE) to s3://BUCKET/PATH, or"
+                                + " to a folder that all nodes share"));
     }
 
     /** Whether the store has ever had a file. */

@@ -99,8 +99,8 @@ public final class Move {
             }
             listener.say(
                     areCopied
-                            ? "start every node with the new place of the keys"
-                            : "nothing to move: the store has no personal data, or both sides name the same place for its keys");
+                            ? "start every node with the new key storage"
+                            : "nothing to move: the store has no personal data, or both sides name the same key storage");
         }
     }
 
@@ -314,7 +314,7 @@ public final class Move {
         listener.progress("copying the files");
         files.copy(() -> here, () -> there).ifPresent(listener::say);
         if (!here.address().equals(there.address())) {
-            listener.say("the files are copied to " + there.address() + ". Forgetting does not reach those in "
+            listener.say("the files are copied to " + there.address() + ". Erasure does not affect those in "
                     + here.address());
         }
     }
@@ -322,7 +322,7 @@ public final class Move {
     private static boolean copyKeys(KeyMove keys, Listener listener) throws IOException {
         var areCopied = keys.copy(count -> listener.progress("copying the persons' keys: " + count));
         if (areCopied) {
-            listener.say("the persons' keys are copied to " + keys.target() + ". Forgetting does not reach those in "
+            listener.say("the persons' keys are copied to " + keys.target() + ". Erasure does not affect those in "
                     + keys.source() + ": delete them once you no longer need the source");
         }
         return areCopied;

@@ -33,12 +33,12 @@ final class RestoreWarning {
 
     List<String> lines(String evidence) {
         lines.add("the store was restored, " + evidence
-                + ". New ids differ from those that were given out since. Everything"
-                + " that was withdrawn since is in force again; see docs/backup.md#after-a-restore");
+                + ". New ids differ from those that were given out since. Everything that was revoked since is in"
+                + " force again; see docs/backup.md#after-a-restore");
         access();
         work();
         lines.add(
-                "deleted entities are back; if the key folder is a copy too, so are forgotten persons: forget them again");
+                "deleted entities are back; if the key folder is a copy too, so are erased persons: forget them again");
         lines.add("versions, ETags and the business's own counters repeat; a message that is sent again counts as new");
         return lines.stream().map(line -> Code.RESTORED + " " + line).toList();
     }

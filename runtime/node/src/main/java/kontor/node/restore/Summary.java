@@ -96,7 +96,7 @@ final class Summary {
                     + (active.size() > MAX_SHOWN ? " and more" : "") + ". Revoke again any that was revoked since.");
         }
         lines.add("The store is on a new timeline, and starts paused. Start it, read ./kontor abandoned, then"
-                + " ./kontor resume; see docs/after-restore.md");
+                + " ./kontor resume; see docs/backup.md#after-a-restore");
         return lines;
     }
 

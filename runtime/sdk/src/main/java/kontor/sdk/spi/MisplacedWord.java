@@ -40,7 +40,7 @@ final class MisplacedWord {
                 .walk(frames -> frames.takeWhile(frame -> frame.getClassName().startsWith("kontor.sdk."))
                         .reduce((_, outer) -> outer))
                 .map(frame -> name(frame.getClassName(), frame.getMethodName()) + "(...)")
-                .orElse("a word");
+                .orElse("an SDK operation");
     }
 
     private static String name(String owner, String method) {

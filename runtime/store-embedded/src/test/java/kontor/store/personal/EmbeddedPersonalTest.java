@@ -65,7 +65,7 @@ final class EmbeddedPersonalTest extends Guests {
         Files.delete(file("a", ".key"));
 
         try (var store = node(open())) {
-            assertThatThrownBy(() -> shown(store, "a")).asString().contains("KON-3604", "was not forgotten");
+            assertThatThrownBy(() -> shown(store, "a")).asString().contains("KON-3604", "was not erased");
             assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
             assertThat(shown(store, "a")).contains("attic");
         }

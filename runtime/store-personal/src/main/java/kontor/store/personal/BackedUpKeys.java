@@ -78,8 +78,8 @@ final class BackedUpKeys {
     void putRoot(ObjectNode root) {
         var before = storedRoot().filter(BackedUpKeys::isIntact).orElse(null);
         if (before != null && !before.path("id").equals(root.path("id"))) {
-            throw unusable(
-                    address() + " has the keys of another store; give each store a place of its own in backup.to");
+            throw unusable(address()
+                    + " has the keys of another store; give each store a destination of its own in backup.to");
         }
         if (before == null || !checksum(before).equals(checksum(root))) {
             place.put(

@@ -200,7 +200,7 @@ final class KeyCache implements AutoCloseable {
             throw new KontorException(
                     Code.PERSON_KEY_MISSING,
                     "the key " + KeyFile.key(name).path() + " is missing in " + stored().address()
-                            + ", and its person was not forgotten; restore it from a copy of the keys");
+                            + ", and its person was not erased; restore it from a copy of the keys");
         }
         if (key != null) {
             cache.put(name, key);

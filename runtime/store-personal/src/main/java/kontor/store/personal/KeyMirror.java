@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 public final class KeyMirror implements AutoCloseable {
     /** The meaning of a backup without a master key. */
     public static final String UNPROTECTED =
-            "the backup has the persons' keys without a master key, so anyone who can read the backup"
-                    + " can read the personal data in it, and a copy of the backup keeps a forgotten person";
+            "the backup has the persons' keys without a master key, so anyone who can read the backup can read the"
+                    + " personal data in it, and a copy of the backup keeps an erased person readable";
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyMirror.class);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -153,7 +153,7 @@ public final class KeyMirror implements AutoCloseable {
                     .join();
         } catch (CompletionException e) {
             LOG.warn(
-                    "{} a person is forgotten, but their key stays in {} until that can be reached: {}",
+                    "{} a person was erased, but their key stays in {} until that can be reached: {}",
                     Code.FORGETTING_NOT_IN_BACKUP,
                     backup.address(),
                     String.valueOf(e.getCause()));

@@ -37,7 +37,7 @@ public final class KeyMove {
         if (to.storage().isEmpty()) {
             throw new KontorException(
                     Code.KEY_FOLDER_UNUSABLE,
-                    "the source has personal data, and the target has no place for its keys; in the target's file, name a"
+                    "the source has personal data, and the target has no key storage; in the target's file, name a"
                             + " database as kontor.personal.postgres.url, or a folder that all its nodes share as"
                             + " kontor.personal.keys");
         }

@@ -90,8 +90,8 @@ final class PersonKeys implements AutoCloseable {
         return new KontorException(
                 Code.KEY_FOLDER_UNUSABLE,
                 "the store has encrypted personal data, but " + address + " " + problem
-                        + ". This does not count as forgetting anyone: restore or mount the keys, or name their folder in"
-                        + " KONTOR_PERSONAL_KEYS or their database in KONTOR_PERSONAL_POSTGRES_URL");
+                        + ". This does not count as erasing anyone: restore or mount the keys, or name their folder"
+                        + " in KONTOR_PERSONAL_KEYS or their database in KONTOR_PERSONAL_POSTGRES_URL");
     }
 
     private static <T> T intact(String address, Cryptography<T> work) {

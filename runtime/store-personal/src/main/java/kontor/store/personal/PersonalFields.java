@@ -118,8 +118,8 @@ final class PersonalFields {
         }
         if (hasValue(noun, field, value -> seals.namesIn(value).isEmpty())) {
             LOG.warn(
-                    "{}.{} has values from before it was personal. They are not encrypted, and forgetting does not erase them;"
-                            + " see docs/personal-data.md",
+                    "{}.{} has values from before it was personal. They are not encrypted, and erasure does not"
+                            + " remove them; see docs/personal-data.md",
                     noun.name(),
                     field.name());
         }

@@ -48,9 +48,9 @@ public record PersonalSettings(@Nullable Path keys, List<String> masterKeys, Key
         return storage()
                 .orElseThrow(() -> new KontorException(
                         Code.KEY_FOLDER_UNUSABLE,
-                        "@Personal data in a cluster needs a place for its keys: name a database in"
-                                + " KONTOR_PERSONAL_POSTGRES_URL or personal.postgres.url, or a folder that all nodes share in"
-                                + " KONTOR_PERSONAL_KEYS or personal.keys"));
+                        "@Personal data in a cluster needs shared key storage: name a database in"
+                                + " KONTOR_PERSONAL_POSTGRES_URL or personal.postgres.url, or a folder that all"
+                                + " nodes share in KONTOR_PERSONAL_KEYS or personal.keys"));
     }
 
     @Override

@@ -51,7 +51,8 @@ public record ClusterBackup(JournalStore store, int shards, String id, Place pla
         if (archives.store().filter(other -> !other.equals(id)).isPresent()) {
             throw new KontorException(
                     Code.BACKUP_OF_ANOTHER,
-                    place.address() + " holds the backups of another store; restore from it, or name an empty place");
+                    place.address()
+                            + " holds the backups of another store; restore from it, or name an empty backup destination");
         }
     }
 

@@ -95,7 +95,7 @@ final class Participant {
             lastOrder = posted.number();
         });
         if (session != null && timing.passed(ABANDONED, session.orderedAt)) {
-            LOG.warn("a backup has ended without a word");
+            LOG.warn("a backup stopped responding and was abandoned");
             leave();
         }
         if (session != null) {

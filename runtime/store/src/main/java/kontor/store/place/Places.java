@@ -28,7 +28,7 @@ public final class Places {
 
     /** Returns the place at an address. */
     public static Place open(String address, StoreOptions source) {
-        return open(address, "the place of a backup", () -> S3Settings.ofBackup(source));
+        return open(address, "the backup destination", () -> S3Settings.ofBackup(source));
     }
 
     /** Returns the place of the files at an address, with the keys of {@code files.s3}. */

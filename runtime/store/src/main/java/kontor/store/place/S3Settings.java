@@ -147,8 +147,8 @@ record S3Settings(
         var id = source.variable("AWS_ACCESS_KEY_ID");
         var secret = source.variable("AWS_SECRET_ACCESS_KEY");
         if (id == null || secret == null) {
-            throw invalid("a place in S3 needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
-                    + " " + keys + "access-key and " + keys + "secret-key-file, or " + keys + "machine-role = true");
+            throw invalid("S3 storage needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or "
+                    + keys + "access-key and " + keys + "secret-key-file, or " + keys + "machine-role = true");
         }
         return new AccessKey(id, secret, source.variable("AWS_SESSION_TOKEN"));
     }

@@ -16,7 +16,7 @@ public final class Paging {
     @Option(names = "--limit", paramLabel = "N", description = "The maximum number of items; 100 by default.")
     private @Nullable Integer limit;
 
-    @Option(names = "--all", description = "Everything, page after page.")
+    @Option(names = "--all", description = "Fetch all pages.")
     private boolean all;
 
     @Option(names = "--cursor", paramLabel = "CURSOR", description = "Continue where an earlier list ended.")

@@ -70,7 +70,7 @@ final class StoreChecks {
         return List.of(Diagnosis.note(
                 "pause",
                 "paused by " + cause + " at " + state.since() + ": no rule, schedule or delivery runs",
-                "start the node, then ./kontor resume; see docs/after-restore.md"));
+                "start the node, then ./kontor resume; see docs/backup.md#after-a-restore"));
     }
 
     private Diagnosis integrity(JournalStore store) {

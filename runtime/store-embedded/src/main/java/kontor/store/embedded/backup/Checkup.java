@@ -64,7 +64,7 @@ final class Checkup {
         }
         return address.startsWith(
                         data.toAbsolutePath().normalize() + data.getFileSystem().getSeparator())
-                ? Diagnosis.note(NAME, found, "it lies in the data folder and is lost with it; name another disk")
+                ? Diagnosis.note(NAME, found, "it is in the data folder and is lost with it; name another disk")
                 : Diagnosis.ok(NAME, found);
     }
 
@@ -76,6 +76,7 @@ final class Checkup {
                         NAME,
                         found,
                         "a node starts only if this store was restored or moved from that one, and that node has stopped")
-                : Diagnosis.failed(NAME, found, "restore it with ./kontor restore, or name an empty place");
+                : Diagnosis.failed(
+                        NAME, found, "restore it with ./kontor restore, or name an empty backup destination");
     }
 }

@@ -75,24 +75,25 @@ final class Ownership {
     private void requireRight(Head last, Head.Writer writer, boolean isHeir) throws InterruptedException {
         if (!last.timeline().store().equals(recorder.mark().store())) {
             throw refused("holds the backup of another store. To continue that store, run ./kontor restore --from "
-                    + catalog.place().address() + " with an empty data folder; for this one, name an empty place");
+                    + catalog.place().address()
+                    + " with an empty data folder; for this one, name an empty backup destination");
         }
         if (claimed > 0 && last.writer().number() > claimed && last.writer().session() != writer.session()) {
             throw refused("was taken over by another node with a copy of this store, and this node is not backed up."
-                    + " Stop one of the two, or restart this one with another place");
+                    + " Stop one of the two, or restart this one with another backup destination");
         }
         // The folder's lock proves that its earlier sessions have ended.
         if (last.writer().folder().equals(writer.folder())) {
             return;
         }
         if (!last.closed() && isAlive(last)) {
-            throw refused("is being written by another node with a copy of this store. Stop that node first, or"
-                    + " name another place for this one");
+            throw refused("is being written by another node with a copy of this store. Stop that node first, or name"
+                    + " another backup destination for this one");
         }
         if (!isHeir) {
             throw refused("was last written from another copy of this store, at " + Micros.instant(last.written())
                     + ", and may hold changes that this one lacks. If this copy replaces that one, run ./kontor"
-                    + " after-restore; otherwise name another place");
+                    + " after-restore; otherwise name another backup destination");
         }
     }
 

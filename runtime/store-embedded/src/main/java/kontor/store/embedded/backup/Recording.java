@@ -20,7 +20,7 @@ record Recording(Head head, @Nullable Damage headless) {
             throw new KontorException(
                     Code.NO_BACKUP,
                     "there is no backup in " + catalog.place().address()
-                            + "; name the place that the node had as backup.to");
+                            + "; name the backup destination that the node had as backup.to");
         }
         var all = new ArrayList<Recording>();
         long floor = Math.max(1, standing.head().retained().floor());
