@@ -66,7 +66,7 @@ class ErrorsTest {
         var generated = new ArrayList<String>();
         List<String> columns = List.of();
         for (var line : written) {
-            columns = line.startsWith("| code |") ? cells(line) : columns;
+            columns = line.startsWith("| Code |") ? cells(line) : columns;
             generated.add(ROW.matcher(line).lookingAt() ? row(columns, cells(line)) : line);
         }
         var copy = Files.write(Path.of("target/errors.md"), generated).toAbsolutePath();
@@ -101,8 +101,8 @@ class ErrorsTest {
     private static String row(List<String> columns, List<String> cells) {
         var code = CODES.get(cells.getFirst());
         if (code != null) {
-            fill(columns, cells, "status", Integer.toString(code.status()), Set.of("500"));
-            fill(columns, cells, "a run", word(code.fate()), Set.of("is retried", "waits"));
+            fill(columns, cells, "Status", Integer.toString(code.status()), Set.of("500"));
+            fill(columns, cells, "The run", word(code.fate()), Set.of("is retried", "waits"));
         }
         return "| " + String.join(" | ", cells) + " |";
     }
