@@ -28,9 +28,9 @@ class GeneratedFilesTest {
             "<!-- The rest is generated from kontor-defaults.conf by GeneratedFilesTest. -->\n";
     private static final String HEADER = """
             # Configuration of a Kontor node, with every key and its default. Your file needs only the keys that you change.
-            # Use: ./kontor run --conf conf/kontor.conf
+            # Usage: ./kontor run --conf conf/kontor.conf
             # The environment variable after a key overrides it. For a key that names a file, a variable whose name does not end with _FILE
-            # holds the file's content. Secrets never stand in this file. "<name>" is a name of your choice. See docs/configuration.md.
+            # holds the file's content. Never put secrets in this file. "<name>" is a name of your choice. See docs/configuration.md.
             # In Kontor's sources this file is generated from kontor-defaults.conf.
             """;
 
@@ -51,7 +51,7 @@ class GeneratedFilesTest {
                 .map(title -> "[" + title + "](#" + title.replace(".", "") + ")")
                 .collect(Collectors.joining(" · ", "", "\n")));
         sections.forEach((title, text) -> page.append("\n### " + title + "\n" + text));
-        page.append("\n## Other variables\n\n| variable | meaning |\n|---|---|\n");
+        page.append("\n## Other variables\n\n| Variable | Description |\n|---|---|\n");
         Declaration.members(declared.getObject("variables"))
                 .forEach(one -> page.append(
                         "| `" + one.getKey() + "` | " + one.getValue().unwrapped() + " |\n"));
@@ -96,11 +96,11 @@ class GeneratedFilesTest {
         var text = new StringBuilder(path.isEmpty() ? "" : meaning(section) + "\n");
         var examples = comments(section).filter(line -> line.startsWith(EXAMPLE));
         examples.forEach(line -> text.append("```hocon\nkontor." + path + " { " + line.strip() + " }\n```\n"));
-        text.append("\n| key | default | variable | meaning |\n|---|---|---|---|\n");
+        text.append("\n| Key | Default | Variable | Description |\n|---|---|---|---|\n");
         var builtIn = new ArrayList<String>();
         rows(path, section, text, builtIn, sections);
         if (!builtIn.isEmpty()) {
-            text.append("\n| built-in entry | keys |\n|---|---|\n" + String.join("", builtIn));
+            text.append("\n| Built-in entry | Keys |\n|---|---|\n" + String.join("", builtIn));
         }
         sections.put(title, text.toString());
     }
