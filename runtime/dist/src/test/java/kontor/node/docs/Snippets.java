@@ -7,7 +7,9 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +24,8 @@ import kontor.node.docs.Document.Block;
  * <li>{@code words}: a vocabulary, in the package that it names; the other blocks are written with its {@code $}
  * <li>{@code body}: statements in a rule's body
  * <li>{@code test}: statements of a test, which is run
- * <li>a path: a file, as it is; the vocabulary of its package is there already, as in a new project
+ * <li>a path: a file, as it is; the vocabulary of its package is there already, as in a new project. A file
+ *     under {@code src/test} is run
  * </ul> Imports of the language, of the built-in words and of the vocabulary are added; a document without words of its
  * own uses those of the examples.
  */
@@ -41,6 +44,7 @@ final class Snippets {
     private final List<JavaSource> sources = new ArrayList<>();
     private final List<String> businesses = new ArrayList<>();
     private final List<String> tests = new ArrayList<>();
+    private final Set<String> packagesWithNouns = new HashSet<>();
 
     private Snippets(Document document) throws IOException {
         this.document = document;
@@ -70,7 +74,7 @@ final class Snippets {
         return businesses;
     }
 
-    /** The names of the classes whose method {@code test} must pass. */
+    /** The names of the classes whose {@code @Test} methods must pass. */
     List<String> tests() {
         return tests;
     }
@@ -94,19 +98,7 @@ final class Snippets {
 
     private void add(Block block) throws IOException {
         if (block.isFile()) {
-            var path = block.mark().replaceFirst("^src/(main|test)/java/", "");
-            sources.add(new JavaSource(path, block.text(), document.name(), block.line()));
-            if (block.text().contains("@Noun")) {
-                var name = packageOf(block);
-                sources.add(new JavaSource(
-                        name.replace('.', '/') + "/package-info.java",
-                        "@kontor.sdk.Vocabulary package " + name + ";",
-                        document.name(),
-                        block.line()));
-            }
-            if (block.text().contains("implements Business")) {
-                businesses.add(path.replaceFirst("\\.java$", "").replace('/', '.'));
-            }
+            file(block);
             return;
         }
         switch (block.mark()) {
@@ -115,11 +107,37 @@ final class Snippets {
             case "body" -> business(block, "final Rule rule = every($.Daily, () -> {", "});");
             case "test" -> {
                 tests.add("snippets.Line" + block.line());
-                wrapped(block, "", "public static void test() throws Exception {", "}");
+                wrapped(block, "", "@org.junit.jupiter.api.Test void test() throws Exception {", "}");
             }
             default ->
                 throw new AssertionError(at(block) + ": a Java block is marked '" + block.mark()
                         + "'; expected nothing (rules or a class), words, body, test or a path");
+        }
+    }
+
+    private void file(Block block) {
+        var path = block.mark().replaceFirst("^src/(main|test)/java/", "");
+        var name = path.replaceFirst("\\.java$", "").replace('/', '.');
+        sources.add(new JavaSource(path, block.text(), document.name(), block.line()));
+        if (block.text().contains("@Noun")) {
+            declareVocabulary(block);
+        }
+        if (block.text().contains("implements Business")) {
+            businesses.add(name);
+        }
+        if (block.mark().startsWith("src/test/")) {
+            tests.add(name);
+        }
+    }
+
+    private void declareVocabulary(Block noun) {
+        var name = packageOf(noun);
+        if (packagesWithNouns.add(name)) {
+            sources.add(new JavaSource(
+                    name.replace('.', '/') + "/package-info.java",
+                    "@kontor.sdk.Vocabulary package " + name + ";",
+                    document.name(),
+                    noun.line()));
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The Java in the documents compiles, its businesses load, its tests pass. */
 @Tag("slow")
@@ -54,6 +56,35 @@ class SnippetsTest {
         assertThatThrownBy(() -> check(page)).hasMessageContaining("nanoTime");
     }
 
+    @Test
+    void aFailureInATestFileIsReportedWithItsMethod() {
+        var page = Document.parse("page.md", """
+                ```java src/test/java/shop/ShopTest.java
+                package shop;
+
+                class ShopTest {
+                    @org.junit.jupiter.api.Test
+                    void anOrderIsShipped() {
+                        throw new AssertionError("it is late");
+                    }
+                }
+                ```
+                """.lines().toList());
+        assertThatThrownBy(() -> check(page)).hasMessageContainingAll("shop.ShopTest.anOrderIsShipped", "it is late");
+    }
+
+    @Test
+    void everyRecipeHasABusinessAndATest() throws IOException {
+        assertThat(Document.all())
+                .filteredOn(document -> document.name().startsWith("docs/recipes/"))
+                .isNotEmpty()
+                .allSatisfy(recipe -> {
+                    var snippets = Snippets.of(recipe);
+                    assertThat(snippets.businesses()).as(recipe.name()).isNotEmpty();
+                    assertThat(snippets.tests()).as(recipe.name()).isNotEmpty();
+                });
+    }
+
     private void check(Document document) throws Exception {
         var snippets = Snippets.of(document);
         var compiled = Compiled.of(snippets, folder.resolve(document.name().replaceAll("\\W", "-")));
@@ -72,11 +103,15 @@ class SnippetsTest {
         }
     }
 
-    private static void run(Class<?> test) throws Exception {
-        try {
-            test.getMethod("test").invoke(null);
-        } catch (InvocationTargetException e) {
-            throw new AssertionError(test.getName() + ": " + e.getCause(), e.getCause());
+    private static void run(Class<?> test) {
+        var methods = AnnotationSupport.findAnnotatedMethods(test, Test.class, HierarchyTraversalMode.TOP_DOWN);
+        assertThat(methods).as("the tests of " + test.getName()).isNotEmpty();
+        for (var method : methods) {
+            try {
+                ReflectionSupport.invokeMethod(method, ReflectionSupport.newInstance(test));
+            } catch (Exception | AssertionError e) {
+                throw new AssertionError(test.getName() + "." + method.getName() + ": " + e, e);
+            }
         }
     }
 }
