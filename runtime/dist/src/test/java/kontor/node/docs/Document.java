@@ -34,15 +34,15 @@ record Document(String name, List<String> imports, List<Block> blocks) {
         }
     }
 
-    /** The documents for authors of businesses. */
+    /** The manual with all its subfolders, the guides in the root, and the examples' pages. */
     static List<Document> all() throws IOException {
-        try (Stream<Path> examples = Files.walk(root().resolve("business-examples"), 2);
+        try (Stream<Path> guides = Files.list(root());
+                Stream<Path> examples = Files.walk(root().resolve("business-examples"), 2);
                 Stream<Path> docs = Files.walk(root().resolve("docs"))) {
-            var files = new ArrayList<>(List.of(root().resolve("README.md"), root().resolve("ARCHITECTURE.md")));
-            Stream.concat(docs, examples)
-                    .filter(file -> file.toString().endsWith(".md"))
+            var files = Stream.concat(guides, Stream.concat(docs, examples))
+                    .filter(file -> file.toString().endsWith(".md") && !file.endsWith("CHANGELOG.md"))
                     .sorted()
-                    .forEach(files::add);
+                    .toList();
             var documents = new ArrayList<Document>();
             for (var file : files) {
                 documents.add(read(file));

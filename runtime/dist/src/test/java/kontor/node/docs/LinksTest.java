@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Links between the documents, and from messages, comments and configuration into them, lead to a file and a heading. */
 @Tag("when-node-changes")
 class LinksTest {
-    private static final Pattern LINK = Pattern.compile("\\[[^]]*]\\(([^)\\s]+)\\)|src=\"([^\"]+)\"");
+    private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)|src=\"([^\"]+)\"");
     private static final Pattern CODE = Pattern.compile("`[^`]*`");
     private static final Pattern ELSEWHERE = Pattern.compile("^[a-z]+:.*");
     private static final Pattern HEADING = Pattern.compile("^#{1,6} (.+)$");
@@ -29,7 +28,13 @@ class LinksTest {
 
     private static final List<String> NAMING_PAGES =
             List.of("kontor", "conf", "docker", "runtime", "business-examples");
-    private static final Pattern TEXT = Pattern.compile(".*(\\.(java|conf|ya?ml|sh|cfg|js|html)|/kontor|/Dockerfile)$");
+    private static final Pattern TEXT =
+            Pattern.compile(".*(\\.(java|conf|ya?ml|sh|cfg|js|html)|\\bkontor|/Dockerfile)$");
+
+    private static final Pattern INDEX_ENTRY = Pattern.compile("(?m)^- \\[[^]]+]\\(([^)]+)\\)");
+    /** Pages that only tell the reader of an old link where its content is now. */
+    private static final Set<String> FORWARDING =
+            Set.of("docs/after-restore.md", "docs/backup-places.md", "docs/bench.md", "docs/operations.md");
 
     @TempDir
     Path folder;
@@ -50,18 +55,34 @@ class LinksTest {
     @Test
     void everyPageThatOtherFilesNameIsThere() throws IOException {
         var named = new HashSet<String>();
-        for (var place : NAMING_PAGES) {
-            try (Stream<Path> files = Files.walk(Document.root().resolve(place))) {
-                for (var file : files.filter(LinksTest::isText).toList()) {
-                    MENTION.matcher(Files.readString(file)).results().forEach(found -> named.add(found.group()));
-                }
-            }
+        for (var text : Sources.read(NAMING_PAGES, TEXT).values()) {
+            MENTION.matcher(text).results().forEach(found -> named.add(found.group()));
         }
-        assertThat(named)
-                .contains("docs/errors.md")
-                .allSatisfy(page -> assertThat(leadsSomewhere(Document.root().resolve("any.md"), page))
-                        .as(page)
-                        .isTrue());
+        assertThat(named).contains("docs/errors.md").allSatisfy(LinksTest::assertLeadsSomewhere);
+    }
+
+    @Test
+    void everyLinkThatAReleasePrintedStillLeadsSomewhere() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/test/resources/kontor/node/docs/released-links.txt")))
+                .filteredOn(line -> !line.startsWith("#"))
+                .contains("docs/backup.md#damage")
+                .allSatisfy(LinksTest::assertLeadsSomewhere);
+    }
+
+    @Test
+    void everyUserPageIsInTheIndex() throws IOException {
+        var listed = INDEX_ENTRY
+                .matcher(Files.readString(Document.root().resolve("docs/README.md")))
+                .results()
+                .map(entry -> "docs/" + entry.group(1))
+                .toList();
+        assertThat(Document.all())
+                .extracting(Document::name)
+                .filteredOn(name -> name.matches("docs/(?!internals/|README).+"))
+                .contains("docs/tutorial.md", "docs/recipes/saga.md", "docs/runbooks/dead-disk.md")
+                .filteredOn(name -> !listed.contains(name) && !FORWARDING.contains(name))
+                .as("pages that docs/README.md does not list")
+                .isEmpty();
     }
 
     @Test
@@ -69,24 +90,21 @@ class LinksTest {
         var page = Files.writeString(folder.resolve("page.md"), """
                 # A page: `db.list`, twice
                 [there](#a-page-dblist-twice), [again](page.md#again-1), [outside](https://example.com/#x), `[no](link.md)`
-                [no heading](#nowhere), [no file](other.md)
+                [no heading](#nowhere), [no file](other.md), [a wrapped
+                text](wrapped.md)
                 ```sh
                 # no heading [no link](in-code.md)
                 ```
                 ## Again
                 ## Again
                 """);
-        assertThat(broken(page)).containsExactly("page.md:3: #nowhere", "page.md:3: other.md");
+        assertThat(broken(page)).containsExactly("page.md:3: #nowhere", "page.md:3: other.md", "page.md:4: wrapped.md");
     }
 
-    private static boolean isText(Path file) {
-        var path = file.toString().replace('\\', '/');
-        return !path.contains("/target/")
-                && !path.contains("/node_modules/")
-                // The files of an earlier release name its own pages.
-                && !path.contains("/released/")
-                && Files.isRegularFile(file)
-                && TEXT.matcher(path).matches();
+    private static void assertLeadsSomewhere(String fromRoot) throws IOException {
+        assertThat(leadsSomewhere(Document.root().resolve("any.md"), fromRoot))
+                .as(fromRoot)
+                .isTrue();
     }
 
     private static List<String> broken(Path page) throws IOException {

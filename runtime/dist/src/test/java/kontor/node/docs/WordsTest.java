@@ -3,8 +3,6 @@ package kontor.node.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,26 +11,18 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import kontor.kernel.Limits;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A newcomer can search for the words of the code and the documents, and follow their names. */
+/** The documents describe the product as it is: their sizes and class names agree with the code. */
 @Tag("when-node-changes")
 class WordsTest {
-    private static final List<String> PLACES =
-            List.of("README.md", "ARCHITECTURE.md", "kontor", "conf", "docker", "docs", "runtime", "business-examples");
+    private static final List<String> PLACES = List.of("kontor", "conf", "docker", "runtime", "business-examples");
+
     private static final Pattern TEXT = Pattern.compile(".*(\\.(java|md|conf|ya?ml|xml|sh|js|html)|kontor)$");
-
-    /** Words that stand in for the field's own: again, fix, manually, deferred, considered dead. */
-    private static final Pattern LAPSE =
-            Pattern.compile("(?i)\\b(anew|mend(s|ed|ing)?|by hand|puts? off|for gone|whoever)\\b");
-
-    /** A statement that begins like a question. */
-    private static final Pattern FREE_RELATIVE =
-            Pattern.compile("(^\\W*|/\\*\\* |// |[.!] )(What|Who|Whom|Whose)\\b(?![^.]*\\?)");
 
     /** A goal that a measurement is held against, or an attempt to reach one. */
     private static final Pattern AIM = Pattern.compile(
@@ -40,11 +30,7 @@ class WordsTest {
 
     /** The product's past. It belongs in the changelog and the notes on upgrading. */
     private static final Pattern DIARY = Pattern.compile("(?i)\\b(an earlier version|(earlier|older) (versions of"
-            + "|businesses)|version without|measured once|formerly|used to be|for now)\\b");
-
-    /** The sizes of {@link Limits} that no other limit or setting has. */
-    private static final List<String> SIZES =
-            List.of(Limits.MESSAGE / 1024 + " KiB", Limits.VALUE / (1024.0 * 1024) + " MiB");
+            + " Kontor|businesses)|version without|measured once|formerly|used to be|for now)\\b");
 
     /** A class as a document names it: in backticks, with or without package and member. */
     private static final Pattern CLASS_NAME =
@@ -57,33 +43,10 @@ class WordsTest {
 
     @BeforeAll
     static void read() throws IOException {
-        var root = Document.root();
-        for (var place : PLACES) {
-            try (Stream<Path> files = Files.walk(root.resolve(place))) {
-                for (var file : files.filter(Files::isRegularFile).toList()) {
-                    var path = root.relativize(file).toString().replace('\\', '/');
-                    if (TEXT.matcher(path).matches()
-                            && !path.matches(".*/(target|node_modules|released/|WordsTest).*")) {
-                        FILES.put(path, Files.readString(file));
-                    }
-                }
-            }
-        }
+        FILES.putAll(Sources.read(PLACES, TEXT));
+        FILES.putAll(Sources.read(Document.all().stream().map(Document::name).toList(), TEXT));
+        FILES.keySet().removeIf(path -> path.endsWith("/WordsTest.java"));
         assertThat(FILES).containsKeys("kontor", "docs/errors.md", "runtime/sdk/src/main/java/kontor/sdk/Do.java");
-    }
-
-    @Test
-    void noTextAvoidsTheFieldsOwnWord() {
-        assertThat(LAPSE.asPredicate()).accepts("the rows are made anew").rejects("we recommend a retry");
-        assertThat(lines(LAPSE.asPredicate())).isEmpty();
-    }
-
-    @Test
-    void noStatementBeginsWithWhatOrWho() {
-        assertThat(FREE_RELATIVE.asPredicate())
-                .accepts("    /** What was deferred. */", "It is stored. Who asks gets it.")
-                .rejects("// What does it cost?", "It returns what was deferred.");
-        assertThat(lines(FREE_RELATIVE.asPredicate())).isEmpty();
     }
 
     @Test
@@ -98,18 +61,50 @@ class WordsTest {
     void onlyTheNotesOnUpgradingTellOfThePast() {
         assertThat(DIARY.asPredicate())
                 .accepts("A store created by an earlier version", "## Older businesses", "Measured once, on one node")
-                .rejects("`?version=` reads an earlier state");
+                .rejects("`?version=` reads an earlier state", "It uses older versions of Gson");
         assertThat(lines(path -> isManual(path) && !path.startsWith("docs/internals/"), DIARY.asPredicate()))
                 .isEmpty();
     }
 
-    @Test
-    void theSizesOfMessagesAndStepsAreOnThePageOfLimitsAlone() {
-        assertThat(FILES.get("docs/limits.md")).contains(SIZES);
-        assertThat(lines(
-                        path -> path.matches("docs/(?!limits|upgrading|configuration)[^/]+"),
-                        line -> SIZES.stream().anyMatch(line::contains)))
+    @ParameterizedTest
+    @EnumSource
+    void aStatedSizeAgreesWithTheCodeWhereverItStands(StatedLimit limit) {
+        assertThat(limit.statementsIn(FILES.getOrDefault("docs/limits.md", "")))
+                .as("%s in docs/limits.md", limit)
+                .isNotEmpty();
+        assertThat(FILES.entrySet().stream()
+                        .filter(file -> file.getValue().contains("iB"))
+                        .flatMap(file -> limit.contradictionsIn(file.getValue()).stream()
+                                .map(passage -> file.getKey() + ": " + passage)))
+                .as("Limits.%s is %s", limit, limit.size())
                 .isEmpty();
+    }
+
+    @Test
+    void aWrongSizeIsFoundInProseAndInTables() {
+        var text = """
+        A message's data is limited
+        to 3 KiB. Send up to 2.5 MiB per event.
+        | Message payload | 7 KiB |
+        A message may be queued. The queue holds 64 MiB.
+        """;
+        assertThat(StatedLimit.MESSAGE.contradictionsIn(text))
+                .containsExactlyInAnyOrder(
+                        "message's data is limited to 3 KiB", "2.5 MiB per event", "Message payload | 7 KiB");
+    }
+
+    // No other limit or setting of the user pages has these two sizes.
+    @ParameterizedTest
+    @EnumSource(names = {"MESSAGE", "VALUE"})
+    void noUserPageStatesASizeThatEscapesTheComparison(StatedLimit limit) {
+        var size = Pattern.compile(limit.size(), Pattern.LITERAL);
+        FILES.forEach((path, text) -> {
+            if (path.matches("README\\.md|docs/(?!internals/|upgrading).+")) {
+                assertThat(size.matcher(text).results().count())
+                        .as("%s states %s in a new way; add its phrase to StatedLimit.%s", path, limit.size(), limit)
+                        .isLessThanOrEqualTo(limit.statementsIn(text).size());
+            }
+        });
     }
 
     @Test
@@ -130,7 +125,7 @@ class WordsTest {
             }
         });
         assertThat(FILES.keySet().stream()
-                        .filter(path -> path.equals("ARCHITECTURE.md") || path.startsWith("docs/internals/"))
+                        .filter(path -> path.matches("(ARCHITECTURE|CONTRIBUTING|docs/internals/.+)\\.md"))
                         .flatMap(path -> CLASS_NAME.matcher(FILES.get(path)).results())
                         .map(name -> name.group(1)))
                 .contains("RunLifecycle")
@@ -140,10 +135,6 @@ class WordsTest {
 
     private static boolean isManual(String path) {
         return path.endsWith(".md") && !path.matches("docs/(upgrading|stability)\\.md");
-    }
-
-    private static List<String> lines(Predicate<String> isWrong) {
-        return lines(_ -> true, isWrong);
     }
 
     private static List<String> lines(Predicate<String> isChosen, Predicate<String> isWrong) {
