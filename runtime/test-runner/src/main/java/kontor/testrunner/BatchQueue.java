@@ -26,11 +26,9 @@ final class BatchQueue {
 
     void run(Report report) throws IOException, InterruptedException {
         while (!waiting.isEmpty() || !running.isEmpty()) {
-            for (var batch : List.copyOf(waiting)) {
-                if (canStart(batch)) {
-                    waiting.remove(batch);
-                    running.add(new BatchProcess(batch, folderOf(batch)));
-                }
+            while (!waiting.isEmpty() && canStart(waiting.getFirst())) {
+                var batch = waiting.removeFirst();
+                running.add(new BatchProcess(batch, folderOf(batch)));
             }
             Thread.sleep(POLL);
             for (var process : List.copyOf(running)) {
@@ -44,12 +42,15 @@ final class BatchQueue {
         }
     }
 
-    /** A wide batch may exceed the slots by one, because it would otherwise wait for all the narrow ones behind it. */
+    /** A batch may exceed the slots by one, so that the last class of the batch before it does not keep a core idle. */
     private boolean canStart(Batch batch) {
         int used = running.stream().mapToInt(BatchProcess::slots).sum();
-        boolean secondCluster = batch.group() == Group.CLUSTER
-                && running.stream().anyMatch(process -> process.batch().group() == Group.CLUSTER);
-        return running.isEmpty() || (used < slots && used + batch.width() <= slots + 1 && !secondCluster);
+        boolean hasRoom = used < slots && used + batch.width() <= slots + 1;
+        return running.isEmpty()
+                || (hasRoom
+                        && running.stream()
+                                .allMatch(other ->
+                                        batch.group().runsBeside(other.batch().group())));
     }
 
     private Path folderOf(Batch batch) {

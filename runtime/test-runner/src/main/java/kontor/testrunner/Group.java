@@ -11,10 +11,16 @@ enum Group {
     /** Integration tests with several node processes. They mostly wait, and run one at a time beside the others. */
     CLUSTER,
     /** Tests of whole nodes, and tests that need the tools of {@code ./kontor setup}. */
-    INTEGRATION;
+    INTEGRATION,
+    /** Integration tests that take measurements, and so need the machine to themselves. */
+    SOLO;
 
     boolean needsTools() {
-        return this == CLUSTER || this == INTEGRATION;
+        return this != CHECKS && this != CORE;
+    }
+
+    boolean runsBeside(Group other) {
+        return this != SOLO && other != SOLO && !(this == CLUSTER && other == CLUSTER);
     }
 
     String label() {

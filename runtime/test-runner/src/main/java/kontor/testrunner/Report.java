@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints the progress of a run and each failure as it happens, and at the end where the time went. */
 final class Report {
@@ -101,11 +101,10 @@ final class Report {
     }
 
     private String classesByGroup() {
-        return Stream.of(Group.values())
-                .map(group -> group.label() + " "
-                        + classes.stream()
-                                .filter(ended -> ended.batch().group() == group)
-                                .count())
+        var counts = classes.stream()
+                .collect(Collectors.groupingBy(ended -> ended.batch().group(), TreeMap::new, Collectors.counting()));
+        return counts.entrySet().stream()
+                .map(count -> count.getKey().label() + " " + count.getValue())
                 .collect(Collectors.joining(", "));
     }
 
