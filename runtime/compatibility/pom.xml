@@ -11,7 +11,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>kontor-compatibility</artifactId>
-  <description>Keeps the classes and interfaces of earlier releases, and compares today's classes with them.</description>
+  <description>Keeps the classes, interfaces and stored data of earlier releases, and checks this build against them.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -34,6 +34,17 @@
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+      <version>1.12</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -43,6 +54,18 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests set the node's clock to the day on which a release stored its data. -->
+          <argLine>${kontor.jvm.flags} ${kontor.test.compiler} --add-opens=java.base/java.time=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
     </plugins>

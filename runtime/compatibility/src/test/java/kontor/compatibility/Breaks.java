@@ -24,8 +24,12 @@ import javassist.NotFoundException;
 /** Finds the changes of public and protected API after which a program no longer links or no longer compiles. */
 final class Breaks {
     /** The packages that the releases have declared internal. */
-    private static final Pattern INTERNAL = Pattern.compile(
-            "kontor\\.(store\\.embedded|store\\.cassandra|node\\.cli|ingress(?!\\.access\\.))\\.[a-z].*");
+    private static final Pattern INTERNAL =
+            Pattern.compile("kontor\\.(store\\.embedded|store\\.cassandra|node\\.cli|ingress(?!\\.access\\.))\\.[a-z].*"
+                    + "|kontor\\.kernel\\.(archive|backend|file|guard|provision|sql)\\..*"
+                    + "|kontor\\.store\\.(archive|content|cut|files|packed|place|postgres|spi|sql)\\..*"
+                    + "|kontor\\.node\\.(guest|jars|move|restore|whatif)\\..*"
+                    + "|kontor\\.connectors\\.sql\\..*");
 
     private Breaks() {}
 

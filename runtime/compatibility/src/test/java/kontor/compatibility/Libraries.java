@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import kontor.client.KontorClient;
 import kontor.connectors.fetch.FetchSettings;
 import kontor.ingress.Ingress;
 import kontor.kernel.Limits;
@@ -22,6 +23,7 @@ import kontor.store.cassandra.CassandraStore;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
+import kontor.store.postgres.PostgresProvider;
 import kontor.testkit.Rehearsal;
 
 /** Kontor's jars in one version. */
@@ -32,10 +34,12 @@ record Libraries(List<Path> jars) {
             Business.class,
             Limits.class,
             Rehearsal.class,
+            KontorClient.class,
             JournalStore.class,
             PersonalStore.class,
             EmbeddedStore.class,
             CassandraStore.class,
+            PostgresProvider.class,
             Routed.class,
             Ingress.class,
             FetchSettings.class,
@@ -52,11 +56,13 @@ record Libraries(List<Path> jars) {
         }
     }
 
-    /** The sdk, kernel and testkit of a release. */
+    /** The sdk, kernel and testkit of a release, and its client if it had one. */
     static Libraries released(String release) throws IOException {
         try (var files = Files.list(RELEASED.resolve(release).resolve("libraries"))) {
             var jars = files.sorted().toList();
-            assertThat(jars).as("the jars of sdk, kernel and testkit").hasSize(3);
+            assertThat(jars)
+                    .map(jar -> jar.getFileName().toString().replaceFirst("-\\d.*", ""))
+                    .contains("kontor-sdk", "kontor-kernel", "kontor-testkit");
             return new Libraries(jars);
         }
     }

@@ -13,7 +13,7 @@ class LibrariesTest {
     void theLibrariesHaveAllThatEarlierReleasesHad(@TempDir Path scratch) throws IOException {
         var built = Libraries.built(scratch);
         assertThat(Libraries.releases())
-                .contains("1aa8919", "fae7243")
+                .contains("1aa8919", "cd435e9", "fae7243")
                 .allSatisfy(release -> assertThat(Breaks.between(Libraries.releasedWithNode(release), built))
                         .as("changes that break programs written against %s", release)
                         .isEmpty());

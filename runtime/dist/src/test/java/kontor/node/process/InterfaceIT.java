@@ -53,7 +53,8 @@ class InterfaceIT {
     static List<Path> releases() throws IOException {
         try (Stream<Path> files = Files.list(RELEASED)) {
             var releases = files.filter(Files::isDirectory).sorted().toList();
-            assertThat(releases).contains(RELEASED.resolve("fae7243"), RELEASED.resolve("1aa8919"));
+            assertThat(releases)
+                    .contains(RELEASED.resolve("fae7243"), RELEASED.resolve("1aa8919"), RELEASED.resolve("cd435e9"));
             return releases;
         }
     }
