@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.node.change.Sources;
-import kontor.node.change.Stage;
 import kontor.node.cli.MeasuredCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,11 +43,11 @@ final class BacktestBench {
     @Test
     @Timeout(7_200)
     void withTheSameCodeAndWithAnotherPrice() throws IOException, InterruptedException {
-        try (var stage = new Stage(folder, METER, "")) {
+        try (var stage = new QuietNode(folder, METER.jar(folder), "")) {
             var operator = stage.operator();
             IntStream.range(0, Math.ceilDiv(messages, BATCH))
                     .forEach(batch -> operator.write("POST", "/events", batch(batch * BATCH)));
-            Hire.settle(operator);
+            stage.settle();
         }
         assertThat(measure("the same code", METER.file("notes.txt", "another release"))
                         .get("differences"))

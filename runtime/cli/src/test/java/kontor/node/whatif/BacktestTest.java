@@ -22,10 +22,8 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.provision.Settings;
 import kontor.kernel.release.StoredPast;
 import kontor.node.Businesses;
-import kontor.node.TestNode;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
-import kontor.node.change.Stage;
 import kontor.node.cli.CommandLines.Printed;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
@@ -45,8 +43,9 @@ class BacktestTest {
 
     private static Path ledger;
     private static Sources yard;
+    private static Path original;
     private static Path dearer;
-    private static Stage stage;
+    private static QuietNode stage;
     private static Operator operator;
     private static Instant half;
 
@@ -54,10 +53,11 @@ class BacktestTest {
     static void trade() throws IOException, InterruptedException {
         ledger = folder.resolve("ledger");
         yard = Hire.sources(ledger);
+        original = yard.jar(folder);
         dearer = yard.edit(Hire.PRICE, "money(\"12.50\")").jar(folder);
-        stage = new Stage(Files.createDirectory(folder.resolve("first")), yard);
+        stage = new QuietNode(Files.createDirectory(folder.resolve("first")), original);
         operator = stage.operator();
-        half = Hire.story(operator);
+        half = Hire.story(stage);
     }
 
     @AfterAll
@@ -101,9 +101,9 @@ class BacktestTest {
     void anEditedPriceGivesTheDifferenceThatASecondNodeWithThatPriceHas() throws IOException, InterruptedException {
         var report = report(dearer, 1);
 
-        try (var second = new Stage(Files.createDirectory(folder.resolve("second")), dearer, "kontor.shards = 8")) {
+        try (var second = new QuietNode(Files.createDirectory(folder.resolve("second")), dearer)) {
             var other = second.operator();
-            Hire.story(other);
+            Hire.story(second);
             long large = deliveries(other, "{'channel':'slack'}") - deliveries(operator, "{'channel':'slack'}");
             long dunned = deliveries(other, "{'subject':'Overdue'}") - deliveries(operator, "{'subject':'Overdue'}");
             long clients = Hire.rows(other, "Client").stream()
@@ -214,16 +214,15 @@ class BacktestTest {
     void correctionsOfAFolderCanBeImportedAndKeepARowThatAClerkHasEditedApart()
             throws IOException, InterruptedException {
         var own = Files.createDirectory(folder.resolve("bad"));
-        try (var bad = new Stage(own, dearer, "kontor.shards = 8")) {
-            Hire.story(bad.operator());
+        try (var bad = new QuietNode(own, dearer)) {
+            Hire.story(bad);
         }
-        var fixed = yard.jar(folder);
         var file = own.resolve("fix.csv");
 
         var printed = kontor(
                 "backtest",
                 "--business",
-                fixed.toString(),
+                original.toString(),
                 "--data",
                 own.resolve("data").toString(),
                 "--conf",
@@ -236,7 +235,7 @@ class BacktestTest {
         assertThat(printed.exit()).as(printed.err()).isEqualTo(1);
         assertThat(Files.readAllLines(file)).hasSize(20).startsWith("id,total");
         assertThat(Files.readAllLines(own.resolve("fix.changed.csv"))).hasSize(2);
-        try (var again = new Stage(own, fixed, "kontor.shards = 8")) {
+        try (var again = new QuietNode(own, original)) {
             var url = again.operator().url();
             Map.of("fix.csv", "Bill", "fix.changed.csv", "Bill", "fix.Client.csv", "Client")
                     .forEach((name, noun) -> assertThat(
@@ -282,10 +281,10 @@ class BacktestTest {
                         }""");
         var own = Files.createDirectory(folder.resolve("club"));
         var jar = club.edit("Dear ", "Hi ").jar(folder).toString();
-        try (var node = new Stage(own, club)) {
+        try (var node = new QuietNode(own, club)) {
             for (var id : List.of("ada", "bob")) {
                 node.operator().write("POST", "/db/Member", "{'id':'%s','name':'Name of %<s','fee':1}".formatted(id));
-                Hire.happens(node.operator(), "Member.joined", "{'id':'" + id + "'}");
+                node.happens("Member.joined", "{'id':'" + id + "'}");
             }
             assertThat(kontor(
                                     "forget",
@@ -316,14 +315,12 @@ class BacktestTest {
     }
 
     @Test
-    void aPrunedTimeIsReportedAsThatAndTheRestIsCompared() {
-        var jar = yard.jar(folder);
-        try (var node = TestNode.start(folder.resolve("pruned"), Map.of(), jar);
+    void aPrunedTimeIsReportedAsThatAndTheRestIsCompared() throws IOException, InterruptedException {
+        try (var node = new QuietNode(folder.resolve("pruned"), original);
                 var client = new NodeClient(node.url(), null)) {
-            var clerk = new Operator(node.url());
-            Hire.happens(clerk, "Rental.ended", "{'id':'old','account':'a','days':1}");
+            node.happens("Rental.ended", "{'id':'old','account':'a','days':1}");
             assertThat(Futures.await(node.store().prune(Instant.now()))).isPositive();
-            Hire.happens(clerk, "Rental.ended", "{'id':'new','account':'a','days':2}");
+            node.happens("Rental.ended", "{'id':'new','account':'a','days':2}");
             var inventory = new NodeInventory(client);
             var model = new Candidate(Businesses.load(List.of(dearer))).modelFor(inventory);
             var past = new StoredPast(node.store(), model, InstantSource.system(), 0, Duration.ZERO, true);

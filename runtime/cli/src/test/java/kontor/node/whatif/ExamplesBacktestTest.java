@@ -25,7 +25,6 @@ import kontor.kernel.port.Store;
 import kontor.kernel.provision.Settings;
 import kontor.kernel.release.Inventory;
 import kontor.node.Businesses;
-import kontor.node.TestNode;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.cli.client.NodeClient;
@@ -58,14 +57,14 @@ class ExamplesBacktestTest {
                 .map(ServiceLoader.Provider::type)
                 .filter(type -> type.getName().startsWith("kontor.examples."))
                 .toArray(Class[]::new);
-        try (var node = TestNode.start(folder.resolve("data"), Map.of(), classes);
+        try (var node = new QuietNode(folder, Businesses.of(List.of(classes)), "");
                 var client = new NodeClient(node.url(), null)) {
-            var operator = new Operator(node.url());
+            var operator = node.operator();
             for (var example : List.of("saas", "shop", "marketplace", "patterns", "newsletter", "apifirst")) {
                 story(Files.readString(EXAMPLES.resolve(example).resolve("try.sh")), example, node.url());
             }
             load(operator).parallelStream().forEach(message -> operator.call("POST", "/events", message));
-            Hire.settle(operator);
+            node.settle();
             var production = new Production(new NodePast(client), new NodeInventory(client));
             var model = new Candidate(Businesses.of(List.of(classes))).modelFor(production.inventory());
 
@@ -109,12 +108,17 @@ class ExamplesBacktestTest {
     @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
     void soDoesAnotherTaxInTheWorkshopWhoseStepPrintsAFile() throws IOException, InterruptedException {
         Story story = node -> {
-            var photo = node.write("POST", "/files?name=photo.json", "{}").get("id");
+            var photo = node.operator()
+                    .write("POST", "/files?name=photo.json", "{}")
+                    .get("id");
             for (var id : List.of("r-1", "r-2")) {
-                node.write(
-                        "POST", "/db/Repair", "{'id':'%s','email':'%<s@example.com','photo':%s}".formatted(id, photo));
-                node.send("Repair.quoted", "{'repair':'" + id + "','price':100}");
-                Hire.happens(node, "Repair.finished", "{'repair':'" + id + "','labour':1200,'parts':39.90}");
+                node.operator()
+                        .write(
+                                "POST",
+                                "/db/Repair",
+                                "{'id':'%s','email':'%<s@example.com','photo':%s}".formatted(id, photo));
+                node.operator().send("Repair.quoted", "{'repair':'" + id + "','price':100}");
+                node.happens("Repair.finished", "{'repair':'" + id + "','labour':1200,'parts':39.90}");
             }
         };
         compare(
@@ -125,29 +129,29 @@ class ExamplesBacktestTest {
     }
 
     private interface Story {
-        void play(Operator node) throws IOException, InterruptedException;
+        void play(QuietNode node) throws IOException, InterruptedException;
     }
 
-    private void play(String story, Operator node) throws IOException, InterruptedException {
+    private void play(String story, QuietNode node) throws IOException, InterruptedException {
         // The speed of a node decides how many calls of a burst pass a rate limit.
         story(story.replaceAll("(?s)step \"\\d. Too many calls\".*?(?=\\nstep )", ""), "1", node.url());
         // One at a time, so that both nodes take the same course.
-        for (var message : load(node).subList(0, LOAD / 4)) {
-            Hire.settle(node);
-            node.call("POST", "/events", message);
+        for (var message : load(node.operator()).subList(0, LOAD / 4)) {
+            node.settle();
+            node.operator().call("POST", "/events", message);
         }
     }
 
     /** Plays a story on a node with each jar. The backtest of the first with the second jar must find how they differ. */
     private void compare(Path jar, Path edited, Story story, Story storyThen) throws IOException, InterruptedException {
-        try (var first = TestNode.start(folder.resolve("first"), Map.of(), jar);
-                var second = TestNode.start(folder.resolve("second"), Map.of(), edited);
+        try (var first = new QuietNode(folder.resolve("first"), withoutExamples(jar), "");
+                var second = new QuietNode(folder.resolve("second"), withoutExamples(edited), "");
                 var client = new NodeClient(first.url(), null)) {
             var was = new Operator(first.url());
             var wouldBe = new Operator(second.url());
-            story.play(was);
-            storyThen.play(wouldBe);
-            List.of(was, wouldBe).forEach(Hire::settle);
+            story.play(first);
+            storyThen.play(second);
+            List.of(first, second).forEach(QuietNode::settle);
             var production = new Production(new NodePast(client), new NodeInventory(client));
             var model = model(edited, production);
 
@@ -168,11 +172,15 @@ class ExamplesBacktestTest {
     }
 
     private static Model model(Path jar, Production production) {
+        return new Candidate(withoutExamples(jar)).modelFor(production.inventory());
+    }
+
+    private static Businesses withoutExamples(Path jar) {
         var all = Businesses.load(List.of(jar));
         var own = all.classes().stream()
                 .filter(type -> !type.getName().startsWith("kontor.examples."))
                 .toList();
-        return new Candidate(new Businesses(own, all.loader())).modelFor(production.inventory());
+        return new Businesses(own, all.loader());
     }
 
     // Under the id of the deployed release, no deviation would count as a difference.

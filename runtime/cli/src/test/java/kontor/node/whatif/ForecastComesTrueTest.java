@@ -44,7 +44,7 @@ class ForecastComesTrueTest {
         try (var node = new MovedClockNode(folder, yard.jar(folder), START);
                 var client = new NodeClient(node.operator().url(), null)) {
             var operator = node.operator();
-            trade(operator);
+            trade(node);
             node.advanceTo(START.plus(Duration.ofDays(2)));
             var owed = Hire.total(operator, "Client", "owed");
 
@@ -65,7 +65,8 @@ class ForecastComesTrueTest {
         }
     }
 
-    private static void trade(Operator node) {
+    private static void trade(MovedClockNode production) throws IOException {
+        var node = production.operator();
         // A copy does not know the supplier's catalogue, and 1,440 ticks of the other would take minutes.
         List.of("Catalog.sync", "Inventory.monitor")
                 .forEach(rule -> node.write("POST", "/schedules/EcommerceBusiness." + rule + "/pause", ""));
@@ -77,12 +78,12 @@ class ForecastComesTrueTest {
             node.send("Rental.booked", "{'id':'r-" + n + "'}");
             node.send(
                     "Rental.ended", "{'id':'e-%d','account':'a-%d','days':%d}".formatted(n, random.nextInt(3), 1 + n));
-            Hire.happens(node, "Customer.signup", "{" + customer + ",'name':'Ada','company':'Engines'}");
+            production.happens("Customer.signup", "{" + customer + ",'name':'Ada','company':'Engines'}");
             if (n % 3 > 0) {
-                Hire.happens(node, "Subscription.created", terms);
+                production.happens("Subscription.created", terms);
             }
             if (n % 3 > 1) {
-                Hire.happens(node, "Subscription.cancelled", terms);
+                production.happens("Subscription.cancelled", terms);
             }
         }
     }

@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
-import kontor.node.change.Stage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -31,20 +30,20 @@ class ForecastTest {
 
     private static Path ledger;
     private static Sources yard;
-    private static Stage stage;
+    private static QuietNode stage;
 
     @BeforeAll
     static void book() throws IOException, InterruptedException {
         ledger = folder.resolve("ledger");
         yard = Hire.sources(ledger);
-        stage = new Stage(folder, yard);
-        book(stage.operator());
+        stage = new QuietNode(folder, yard);
+        book(stage);
     }
 
-    private static void book(Operator node) {
-        Hire.happens(node, "Rental.booked", "{'id':'r-1'}");
-        Hire.happens(node, "Rental.booked", "{'id':'r-2'}");
-        Hire.happens(node, "Rental.logged", "{'id':'r-2'}");
+    private static void book(QuietNode node) {
+        node.happens("Rental.booked", "{'id':'r-1'}");
+        node.happens("Rental.booked", "{'id':'r-2'}");
+        node.happens("Rental.logged", "{'id':'r-2'}");
     }
 
     @AfterAll
@@ -98,8 +97,8 @@ class ForecastTest {
         var fetching = yard.edit(
                 "sleep(days(7));",
                 "sleep(days(7)); api.fetch(kontor.sdk.api.FetchRequest.get(\"https://crm.example\"));");
-        try (var other = new Stage(Files.createDirectory(folder.resolve("fetching")), fetching)) {
-            book(other.operator());
+        try (var other = new QuietNode(Files.createDirectory(folder.resolve("fetching")), fetching)) {
+            book(other);
 
             var report = forecast("--url", other.operator().url());
 
@@ -127,9 +126,9 @@ class ForecastTest {
                 .edit("// rules", "static int outside() { post(); return 1; }");
         var page = own.resolve("forecast.html");
         JsonNode live;
-        try (var other = new Stage(own, yard)) {
-            book(other.operator());
-            other.deploy(edited);
+        try (var other = new QuietNode(own, yard)) {
+            book(other);
+            other.deploy(edited.jar(own));
             live = forecast("--url", other.operator().url());
             assertThat(busyDays(other.operator(), live)).isEqualTo(Map.of(7L, "2 2 0", 10L, "0 0 1"));
         }

@@ -4,19 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
+import kontor.pekko.PekkoNode;
 
 /** A yard that rents out machines. Its steps write to a file, so that a test sees whether anything has left a copy. */
 final class Hire {
     static final String PRICE = "money(\"10.00\")";
     private static final long SEED = Long.getLong("kontor.seed", 38);
-    private static final int QUIET_LOOKS = 4;
 
     private Hire() {}
 
@@ -71,24 +69,26 @@ final class Hire {
     }
 
     /** Bills 12 rentals, then 8 more, settles, edits and duns. Returns a time between the two halves. */
-    static Instant story(Operator node) {
+    static Instant story(QuietNode yard) {
+        var node = yard.operator();
         System.err.println("seed " + SEED);
         var random = new Random(SEED);
         var booked = node.send("Rental.booked", "{'id':'early'}");
         node.awaitState(booked, "sleeping");
         IntStream.range(0, 12).mapToObj(n -> rental(n, random)).toList().parallelStream()
                 .forEach(data -> node.send("Rental.ended", data));
-        settle(node);
-        var middle = Instant.now();
+        yard.settle();
+        // A node rounds its times down to milliseconds.
+        var middle = Operator.await(PekkoNode.CLOCK::instant, Instant.now()::isBefore);
         node.wake(booked);
         node.awaitState(booked, "waiting");
-        happens(node, "Rental.logged", "{'id':'early'}");
+        yard.happens("Rental.logged", "{'id':'early'}");
         IntStream.range(12, 20).forEach(n -> node.send("Rental.ended", rental(n, random)));
-        settle(node);
-        happens(node, "Bill.settled", "{'id':'" + bill(node, "r-3").get("id").asText() + "'}");
+        yard.settle();
+        yard.happens("Bill.settled", "{'id':'" + bill(node, "r-3").get("id").asText() + "'}");
         node.write("PATCH", "/db/Bill/" + bill(node, "r-4").get("id").asText(), "{'note':'<b>asked</b>'}");
         node.write("POST", "/schedules/Yard.dun/run", "");
-        settle(node);
+        yard.settle();
         return middle;
     }
 
@@ -115,26 +115,6 @@ final class Hire {
                                 one.get("removed"),
                                 one.get("changed")))
                 .toList();
-    }
-
-    /** Sends a message, and waits until no run is executing. */
-    static void happens(Operator operator, String type, String data) {
-        operator.send(type, data);
-        settle(operator);
-    }
-
-    /** Waits until several looks in a row find the same newest message, and no run that executes. No look shows a message between two shards. */
-    static void settle(Operator operator) {
-        var looks = new ArrayList<String>();
-        Operator.await(
-                () -> {
-                    boolean isIdle = operator.get("/runs?state=running&limit=1")
-                            .get("items")
-                            .isEmpty();
-                    looks.addFirst(isIdle ? operator.get("/events?limit=1").toString() : "");
-                    return looks.stream().limit(QUIET_LOOKS).toList();
-                },
-                last -> !last.contains("") && Collections.frequency(last, last.getFirst()) == QUIET_LOOKS);
     }
 
     static List<JsonNode> rows(Operator operator, String noun) {

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kontor.kernel.port.Store;
-import kontor.kernel.run.RunState;
 import kontor.node.Businesses;
 import kontor.node.Patience;
 import kontor.node.TestNode;
@@ -56,6 +55,12 @@ final class MovedClockNode implements AutoCloseable {
 
     Operator operator() {
         return operator;
+    }
+
+    /** Sends a message, and waits for all its effects without moving the clock. */
+    void happens(String type, String data) throws IOException {
+        operator.send(type, data);
+        advanceTo(Instant.EPOCH);
     }
 
     /** Returns when the node has done all that is due until a time. */
@@ -160,10 +165,7 @@ final class MovedClockNode implements AutoCloseable {
             long began = System.nanoTime();
             while (true) {
                 var next = next(end);
-                var shard = await(store.shard(0, Instant.EPOCH));
-                if (shard.pending().isEmpty()
-                        && shard.outbox().isEmpty()
-                        && shard.active().stream().noneMatch(one -> one.run().state() == RunState.RUNNING)
+                if (new Quiescence(List.of(store), 1).unfinishedWork().isEmpty()
                         && next.isAfter(PekkoNode.CLOCK.instant())
                         && next.equals(next(end))) {
                     return next;

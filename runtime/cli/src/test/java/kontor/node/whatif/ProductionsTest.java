@@ -10,9 +10,10 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
-import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.testkit.FreePorts;
@@ -32,11 +33,20 @@ final class ProductionsTest {
                     .batch(8, seconds(1));
             """;
 
+    private static final Map<Sources, Path> JARS = new HashMap<>();
+
+    @TempDir
+    static Path shared;
+
     @TempDir
     Path folder;
 
-    private Sources yard() {
-        return Hire.sources(folder.resolve("ledger"));
+    private static Path jar(Sources code) {
+        return JARS.computeIfAbsent(code, _ -> code.jar(shared));
+    }
+
+    private static Sources yard() {
+        return Hire.sources(shared.resolve("ledger"));
     }
 
     private static Sources renamed(Sources yard) {
@@ -57,7 +67,7 @@ final class ProductionsTest {
     }
 
     private JsonNode backtest(Sources code, String... source) {
-        var jar = code.file("notes.txt", "another release").jar(folder).toString();
+        var jar = jar(code.file("notes.txt", "another release")).toString();
         var printed = kontor(
                 Stream.concat(Stream.of("backtest", "--business", jar, "--since", "1d", "--json"), Stream.of(source))
                         .toArray(String[]::new));
@@ -96,13 +106,14 @@ final class ProductionsTest {
     }
 
     private void readCluster(String store, int firstPort) throws IOException, InterruptedException {
-        var jar = yard().jar(folder);
+        var jar = jar(yard());
         var settings = store + "kontor { shards = 4, cluster.port = ";
         var home = Files.createDirectory(folder.resolve("first"));
-        try (var first = new Stage(home, jar, settings + firstPort + " }");
+        try (var first = new QuietNode(home, jar, settings + firstPort + " }");
                 var second = new Stage(
                         Files.createDirectory(folder.resolve("second")), jar, settings + FreePorts.one() + " }")) {
-            Hire.story(first.operator());
+            first.joinedBy(second.node());
+            Hire.story(first);
             var billed = Hire.total(second.operator(), "Bill", "total");
 
             for (var source : List.of(
@@ -126,9 +137,9 @@ final class ProductionsTest {
                             var client = db.get($.Client, owing.getFirst().id());
                             api.slack.send("yard", ended.days() + " " + owing.getLast().owed() + " " + client.owed());
                         });""");
-        try (var stage = new Stage(folder, reading)) {
+        try (var stage = new QuietNode(folder, reading)) {
             var desk = stage.operator();
-            Hire.story(desk);
+            Hire.story(stage);
             assertThat(desk.get("/runs?rule=Yard.tell").findValuesAsText("state"))
                     .containsExactly("completed");
 
@@ -141,12 +152,12 @@ final class ProductionsTest {
 
     @Test
     void neitherIsOneThatProductionHasDeployedUnderASleepingRun() throws IOException, InterruptedException {
-        try (var stage = new Stage(folder, yard())) {
+        try (var stage = new QuietNode(folder, jar(yard()))) {
             var desk = stage.operator();
-            Hire.happens(desk, "Rental.booked", "{'id':'asleep'}");
-            Hire.happens(desk, "Rental.ended", "{'id':'before','account':'a','days':2}");
-            stage.deploy(renamed(yard()));
-            Hire.happens(desk, "Rental.ended", "{'id':'after','account':'a','days':3}");
+            stage.happens("Rental.booked", "{'id':'asleep'}");
+            stage.happens("Rental.ended", "{'id':'before','account':'a','days':2}");
+            stage.deploy(jar(renamed(yard())));
+            stage.happens("Rental.ended", "{'id':'after','account':'a','days':3}");
 
             assertThat(differences(backtest(renamed(yard()), "--url", desk.url())))
                     .isEmpty();
@@ -159,8 +170,8 @@ final class ProductionsTest {
     void aRestoredFolderHasThePastAndTheFutureOfItsSource() throws IOException, InterruptedException {
         var backup = folder.resolve("backup").toString();
         BigDecimal billed;
-        try (var stage = new Stage(folder, yard(), "kontor.backup.to = \"" + backup + "\"")) {
-            Hire.story(stage.operator());
+        try (var stage = new QuietNode(folder, jar(yard()), "kontor.backup.to = \"" + backup + "\"")) {
+            Hire.story(stage);
             billed = Hire.total(stage.operator(), "Bill", "total");
         }
         var restored = folder.resolve("restored").toString();
@@ -178,10 +189,9 @@ final class ProductionsTest {
         var gated = yard().edit("// rules", COLLECTING + """
                         final Rule count = on($.Rental.ended, rental -> db.upsert($.Client, "all", $.Client.rentals.plus(1)))
                                 .concurrency(1).throttle(perSecond(20));""");
-        try (var stage = new Stage(folder, gated)) {
+        try (var stage = new QuietNode(folder, gated)) {
             var desk = stage.operator();
-            Hire.story(desk);
-            awaitGates(desk);
+            Hire.story(stage);
 
             assertThat(differences(backtest(gated, "--url", desk.url()))).isEmpty();
             assertAQuarterMore(backtest(dearer(gated), "--url", desk.url()), Hire.total(desk, "Bill", "total"));
@@ -191,7 +201,7 @@ final class ProductionsTest {
     @Test
     void anotherDebounceOrBatchIsADifference() throws IOException, InterruptedException {
         var gated = yard().edit("// rules", COLLECTING);
-        try (var stage = new Stage(folder, gated)) {
+        try (var stage = new QuietNode(folder, gated)) {
             var desk = stage.operator();
             var ended =
                     "{'specversion':'1.0','source':'yard','id':'%s','type':'Rental.ended','data':{'id':'r','account':'a','days':1}}";
@@ -199,7 +209,7 @@ final class ProductionsTest {
                     "POST",
                     "/events",
                     Stream.of(1, 2, 3, 4).map(ended::formatted).toList().toString());
-            awaitGates(desk);
+            stage.settle();
 
             var edited =
                     gated.edit(".batch(8,", ".batch(2,").edit(".debounce(seconds(1), rental -> rental.account())", "");
@@ -207,10 +217,5 @@ final class ProductionsTest {
             assertThat(differences(backtest(edited, "--url", desk.url())))
                     .containsExactly("Yard.last call +3 -0 ~0", "Yard.list call +1 -0 ~1");
         }
-    }
-
-    private static void awaitGates(Operator desk) {
-        Operator.await(() -> desk.get("/runs?state=waiting").get("items"), JsonNode::isEmpty);
-        Hire.settle(desk);
     }
 }
