@@ -51,13 +51,23 @@ public final class Collector implements AutoCloseable {
 
     /** Starts a collector on a free port. */
     public static Collector start() throws IOException {
+        var collector = unresponsive();
+        collector.respond();
+        return collector;
+    }
+
+    /** Opens a free port, and leaves all requests unanswered until {@link #respond}. */
+    static Collector unresponsive() throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         var collector = new Collector(server);
         server.createContext("/v1/traces", collector::traces);
         server.createContext("/", collector::other);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.start();
         return collector;
+    }
+
+    void respond() {
+        server.start();
     }
 
     public String url() {

@@ -2,10 +2,15 @@ package kontor.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Spans reach a configured collector unchanged. */
 @Tag("when-node-changes")
 class OtlpSpansTest {
+    private static final int QUEUE = 512;
     private static final Instant FROM = Instant.parse("2026-11-01T10:00:00Z");
     private static final TraceContext PLACE =
             new TraceContext("0af7651916cd43dd8448eb211c80319c", "b7ad6b7169203331", true);
@@ -130,12 +136,48 @@ class OtlpSpansTest {
 
     @Test
     void anUnreachableCollectorBlocksNothing() throws IOException {
-        var conf = "tracing { otlp-endpoint = \"http://127.0.0.1:1\", queue = 512 }";
-        try (var spans = spans(conf, Map.of("OTEL_EXPORTER_OTLP_TIMEOUT", "200"))) {
-            for (int i = 0; i < 20_000; i++) {
-                spans.over(span(null, null));
+        // An export outlasts the test's deadline, so a caller that waited for one would fail the test.
+        try (var collector = Collector.unresponsive()) {
+            try (var spans = withSmallQueue(collector.url(), Patience.LONG)) {
+                assertFloodReturns(spans);
+
+                collector.respond();
+                collector.await(
+                        "that was queued during the outage", span -> span.id().equals(PLACE.span()));
             }
+            assertThat(collector.spans().size())
+                    .as("the batch that was being exported, and at most a full queue")
+                    .isBetween(QUEUE, 2 * QUEUE);
         }
+    }
+
+    @Test
+    void aCollectorThatRefusesConnectionsFailsNeitherTheCallerNorTheShutdown() throws IOException {
+        try (var notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            var spans = withSmallQueue("http://127.0.0.1:" + notListening.getLocalPort(), Duration.ofMillis(200));
+
+            assertFloodReturns(spans);
+            assertTimeoutPreemptively(Patience.USUAL, spans::close);
+        }
+    }
+
+    private Spans withSmallQueue(String url, Duration timeout) throws IOException {
+        var millis = Long.toString(timeout.toMillis());
+        return spans(
+                "tracing { otlp-endpoint = \"%s\", queue = %d }".formatted(url, QUEUE),
+                Map.of(
+                        "OTEL_EXPORTER_OTLP_TIMEOUT",
+                        millis,
+                        "OTEL_BSP_EXPORT_TIMEOUT",
+                        millis,
+                        "OTEL_BSP_SCHEDULE_DELAY",
+                        millis));
+    }
+
+    private static void assertFloodReturns(Spans spans) {
+        assertTimeoutPreemptively(
+                Patience.USUAL, () -> IntStream.range(0, 20_000).forEach(_ -> spans.over(span(null, null))));
     }
 
     @Test
