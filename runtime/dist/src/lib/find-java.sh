@@ -27,10 +27,11 @@ candidates() {
     if command -v java >/dev/null; then
         local java
         java="$(readlink -f "$(command -v java)" 2>/dev/null || true)"
-        printf '%s\n' "${java%/bin/java}"
+        # On macOS this file only forwards to a JDK, and /usr is not its home.
+        [[ "$OSTYPE:$java" == darwin*:/usr/bin/java ]] || printf '%s\n' "${java%/bin/java}"
     fi
     printf '%s\n' /usr/lib/jvm/* "${HOME:-/}"/.sdkman/candidates/java/* "${HOME:-/}"/.jdks/* \
-        /Library/Java/JavaVirtualMachines/*/Contents/Home
+        /Library/Java/JavaVirtualMachines/*/Contents/Home {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
     if [[ -x /usr/libexec/java_home ]]; then
         /usr/libexec/java_home -v "$needed+" 2>/dev/null || true
     fi

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole command on the packaged jar, too short to measure anything. */
@@ -56,7 +57,10 @@ class BenchIT {
                 .orElseThrow()
                 .path("median");
         assertThat(created.path("storedKilobytes").asDouble()).isBetween(0.1, 8.0);
-        assertThat(created.path("commandCpuMicros").asDouble()).isPositive();
+        // Only Linux reports the processor time of a process that has ended.
+        if (OS.LINUX.isCurrentOs()) {
+            assertThat(created.path("commandCpuMicros").asDouble()).isPositive();
+        }
     }
 
     @Test

@@ -77,6 +77,8 @@ class ArchiveIT {
         run(List.of("chmod", "-R", "a-w", home.toString()), Map.of());
         var data = Files.createDirectory(temporary.resolve("data"));
         run(List.of("chmod", "a+rwx", data.toString()), Map.of());
+        var readOnly = Files.createDirectory(temporary.resolve("read-only"));
+        run(List.of("chmod", "a=rx", readOnly.toString()), Map.of());
         var command = new ArrayList<String>();
         if (isRoot()) {
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
@@ -89,7 +91,7 @@ class ArchiveIT {
                         "HOME",
                         "/nonexistent",
                         "KONTOR_JAVA_OPTS",
-                        "-Djava.io.tmpdir=/proc -Xmx512m -XX:TieredStopAtLevel=1"));
+                        "-Djava.io.tmpdir=" + readOnly + " -Xmx512m -XX:TieredStopAtLevel=1"));
         assertThat(arguments(node)).contains("-Dkontor.start-up-cache=" + data.resolve("cache"));
         assertThat(stop(node)).doesNotContain("WARNING", "Permission denied", "Read-only");
         assertThat(data.resolve("kontor.db")).isNotEmptyFile();
@@ -127,9 +129,8 @@ class ArchiveIT {
         return node;
     }
 
-    private static String arguments(Process node) throws IOException {
-        // ProcessHandle.Info does not report on other users' processes.
-        return Files.readString(Path.of("/proc/" + node.pid() + "/cmdline")).replace('\0', ' ');
+    private static String arguments(Process node) {
+        return node.info().commandLine().orElseThrow();
     }
 
     /** Stops the node and returns its output. */
@@ -158,9 +159,7 @@ class ArchiveIT {
         return builder;
     }
 
-    private static boolean isRoot() throws IOException {
-        return Files.readAttributes(Path.of("/proc/self"), "unix:uid")
-                .get("uid")
-                .equals(0);
+    private static boolean isRoot() {
+        return "root".equals(System.getProperty("user.name"));
     }
 }

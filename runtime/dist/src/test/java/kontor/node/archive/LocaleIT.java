@@ -8,6 +8,8 @@ import java.util.Map;
 import kontor.node.TestNode;
 import kontor.node.transfer.Clinic;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Arguments, names of files and output are what was typed, also where cron, systemd or ssh give no usable locale. */
@@ -55,6 +57,7 @@ class LocaleIT {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "on macOS Java decodes arguments as UTF-8 in every locale")
     void anArgumentThatCannotBeDecodedIsRefused() throws Exception {
         var said = run("""
                 "$KONTOR_JAVA_HOME/bin/java" $KONTOR_JAVA_OPTS -jar "$AT/lib/kontor-node.jar" help Müller; echo "jar $?"

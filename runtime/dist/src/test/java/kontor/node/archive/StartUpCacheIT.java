@@ -13,6 +13,7 @@ import kontor.node.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of one installation that has no start-up cache yet. */
@@ -98,7 +99,8 @@ class StartUpCacheIT {
         assertThat(training)
                 .filteredOn(one -> arguments(one).startsWith(JAVA))
                 .isNotEmpty()
-                .allSatisfy(one -> assertThat(read(one, "environ")).doesNotContain("KONTOR_"));
+                .allSatisfy(
+                        one -> assertThat(environment(one)).contains("LC_ALL=").doesNotContain("KONTOR_"));
 
         node.process.destroyForcibly();
 
@@ -128,7 +130,7 @@ class StartUpCacheIT {
 
     private static void freeze(List<ProcessHandle> processes) throws Exception {
         for (var one : processes) {
-            assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(one.pid()))
+            assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + one.pid())
                             .start()
                             .waitFor())
                     .isZero();
@@ -161,15 +163,20 @@ class StartUpCacheIT {
     }
 
     private static String arguments(ProcessHandle process) {
-        return read(process, "cmdline");
+        var info = process.info();
+        return info.arguments()
+                .map(all -> info.command().orElse("") + "\n" + String.join("\n", all))
+                .orElse("");
     }
 
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(Path.of("/proc/" + process.pid(), file)).replace('\0', '\n');
-        } catch (IOException e) {
-            return "";
-        }
+    private static String environment(ProcessHandle process) throws IOException {
+        var pid = Long.toString(process.pid());
+        return OS.LINUX.isCurrentOs()
+                ? Files.readString(Path.of("/proc", pid, "environ"))
+                : new ProcessBuilder("ps", "eww", "-p", pid)
+                        .start()
+                        .inputReader()
+                        .readAllAsString();
     }
 
     private static void await(Callable<Boolean> condition) throws Exception {

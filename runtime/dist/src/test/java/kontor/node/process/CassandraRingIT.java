@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -54,6 +56,7 @@ class CassandraRingIT extends ClusterUnderLoad {
     /** First, while all servers have every write: after an absence they need a repair before one is replaced. */
     @Test
     @Order(0)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "the new server listens on 127.0.0.2, which macOS lacks")
     void aServerIsReplacedByAnEmptyOne() throws IOException {
         underLoad("replaced", () -> {
             ring.getLast().kill();

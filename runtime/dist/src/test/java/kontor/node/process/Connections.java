@@ -7,13 +7,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
-/** Finds the process that owns a connection, from Linux's own tables. */
+/** Finds the process that owns a connection, from Linux's own tables, or else with lsof, which macOS includes. */
 final class Connections {
     private Connections() {}
 
     /** Whether the other end of a connection of loopback belongs to this process. */
     static boolean isOf(Socket socket, long pid) {
+        return OS.LINUX.isCurrentOs() ? isInProc(socket, pid) : isListedByLsof(socket, pid);
+    }
+
+    private static boolean isListedByLsof(Socket socket, long pid) {
+        var lsof = new ProcessBuilder("lsof", "-nP", "-a", "-p", Long.toString(pid), "-iTCP", "-Fn")
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        var connection = "n.*:" + socket.getPort() + "->.*:" + socket.getLocalPort();
+        try (var output = lsof.start().inputReader()) {
+            return output.lines().anyMatch(line -> line.matches(connection));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean isInProc(Socket socket, long pid) {
         var inode = inode(socket.getPort(), socket.getLocalPort());
         try (Stream<Path> files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
             return files.anyMatch(file -> pointsTo(file, "socket:[" + inode + "]"));

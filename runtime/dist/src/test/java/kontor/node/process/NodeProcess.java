@@ -262,7 +262,7 @@ final class NodeProcess implements AutoCloseable {
 
     private void signal(String name) {
         try {
-            var kill = new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
+            var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                     .inheritIO()
                     .start();
             if (kill.waitFor() != 0) {

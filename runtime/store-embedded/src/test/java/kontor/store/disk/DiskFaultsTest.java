@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * build tries all syncs and a sample of the other calls; {@code -Dkontor.chaos=long} tries all calls.
  */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the faults are injected with LD_PRELOAD and /proc")
 final class DiskFaultsTest {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFaultsTest.class);
     private static final int SAMPLE = "long".equals(System.getProperty("kontor.chaos")) ? 0 : 8;

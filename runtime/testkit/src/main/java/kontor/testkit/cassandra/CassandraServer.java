@@ -308,7 +308,7 @@ public final class CassandraServer implements AutoCloseable {
             throw new IllegalStateException("it does not run");
         }
         try {
-            var kill = new ProcessBuilder("kill", "-" + name, Long.toString(server.pid())).start();
+            var kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + server.pid()).start();
             if (kill.waitFor() != 0) {
                 throw new IllegalStateException("kill -" + name + " of " + server.pid() + " failed");
             }
