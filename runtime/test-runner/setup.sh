@@ -18,7 +18,8 @@ conda_package() {
 
 install_tool() {
     case "$1" in
-        postgresql) from_conda "$1" bin/postgres || from_debian "$1" usr/lib/postgresql/15/bin/postgres postgresql-15 ;;
+        # Only Debian's has ICU collations.
+        postgresql) from_debian "$1" usr/lib/postgresql/15/bin/postgres postgresql-15 || from_conda "$1" bin/postgres ;;
         pgbouncer) from_debian "$1" usr/sbin/pgbouncer pgbouncer ;;
         java17) from_conda "$1" lib/jvm/bin/java || from_debian "$1" 'usr/lib/jvm/java-17-*/bin/java' openjdk-17-jre-headless ;;
         # Debian's rclone, Gradle and Node.js are too old. Gradle's dependency would be another JDK.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kontor.testkit.TestTools;
 
 /** Installs the projects under {@code src/test/js}, with the packages of their lock files. */
 public final class Npm {
@@ -13,7 +14,8 @@ public final class Npm {
 
     public static void install(String project, Path folder) throws IOException, InterruptedException {
         copyFiles(Path.of("src/test/js", project), folder);
-        var npm = new ProcessBuilder("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund")
+        var npm = TestTools.installed()
+                .process("npm", "ci", "--prefer-offline", "--ignore-scripts", "--no-audit", "--no-fund")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();

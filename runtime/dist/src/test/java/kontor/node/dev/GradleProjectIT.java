@@ -23,6 +23,7 @@ import kontor.node.Patience;
 import kontor.node.change.Operator;
 import kontor.node.change.Stage;
 import kontor.node.config.NodeConfig;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -143,7 +144,8 @@ class GradleProjectIT {
 
     private void gradle(String task) throws IOException, InterruptedException {
         var log = folder.resolve(task + ".log");
-        var command = new ProcessBuilder("gradle", "--no-daemon", "--warning-mode=fail", task)
+        var command = TestTools.installed()
+                .process("gradle", "--no-daemon", "--warning-mode=fail", task)
                 .directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

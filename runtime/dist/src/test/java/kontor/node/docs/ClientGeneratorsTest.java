@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import kontor.node.TestNode;
 import kontor.node.http.Rentals;
 import kontor.node.process.TakesMinutes;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +86,9 @@ class ClientGeneratorsTest {
                                     .map(name -> name + ".json")
                                     .toList()));
         }
-        try (var shell = Shell.start(folder, VARIABLES)) {
+        var variables = new HashMap<>(VARIABLES);
+        variables.put("PATH", TestTools.installed().pathWith("npm"));
+        try (var shell = Shell.start(folder, variables)) {
             // The generator's own jar has the libraries that its clients use, except for this annotation.
             shell.run("""
                     mkdir -p java/src/main/java/javax/annotation classes

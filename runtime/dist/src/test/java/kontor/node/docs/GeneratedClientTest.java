@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.node.TestNode;
 import kontor.node.docs.Document.Block;
-import org.junit.jupiter.api.BeforeAll;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,20 +32,6 @@ class GeneratedClientTest {
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void nodeIsInstalled() throws Exception {
-        try {
-            var npm = new ProcessBuilder("npm", "--version")
-                    .redirectErrorStream(true)
-                    .start();
-            npm.getInputStream().readAllBytes();
-            assertThat(npm.waitFor()).isZero();
-        } catch (IOException e) {
-            throw new AssertionError(
-                    "npm is not on the PATH; install Node.js 20 or newer, for example: apt-get install nodejs npm", e);
-        }
-    }
 
     @Test
     void theProgramOfThePageIsTheOneInTheFolder() throws IOException {
@@ -121,7 +107,8 @@ class GeneratedClientTest {
     }
 
     private static Map<String, String> variables(TestNode node) {
-        return Map.of("KONTOR_URL", node.url(), "NO_UPDATE_NOTIFIER", "1");
+        return Map.of(
+                "PATH", TestTools.installed().pathWith("npm"), "KONTOR_URL", node.url(), "NO_UPDATE_NOTIFIER", "1");
     }
 
     private Path copy() throws IOException {

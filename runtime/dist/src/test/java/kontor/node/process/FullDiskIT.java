@@ -12,16 +12,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real process whose files cannot grow, as on a full disk. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux can change the limits of a running process")
 class FullDiskIT {
     @TempDir
     Path folder;
 
     private static void limitFiles(NodeProcess node, String bytes) throws Exception {
-        assertThat(new ProcessBuilder("prlimit", "--pid", Long.toString(node.pid()), "--fsize=" + bytes + ":")
+        assertThat(TestTools.installed()
+                        .process("prlimit", "--pid", Long.toString(node.pid()), "--fsize=" + bytes + ":")
                         .start()
                         .waitFor())
                 .isZero();

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kontor.node.Patience;
 import kontor.node.config.NodeConfig;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,8 @@ class InterfaceIT {
     }
 
     private static Checked check(Path offered) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(
+        var builder = TestTools.installed()
+                .process(
                         "python3",
                         RELEASED.resolve("interface.py").toString(),
                         "check",

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.node.Npm;
+import kontor.testkit.TestTools;
 
 /** npm's {@code oidc-provider} in a process of its own, with the issuers of {@code serve.js}. */
 final class CertifiedProvider implements AutoCloseable {
@@ -26,7 +27,8 @@ final class CertifiedProvider implements AutoCloseable {
     CertifiedProvider(Path folder) throws IOException, InterruptedException {
         Npm.install("identity-providers", folder);
         var log = folder.resolve("provider.log");
-        process = new ProcessBuilder("node", "serve.js", SECRET, CONSOLE)
+        process = TestTools.installed()
+                .process("node", "serve.js", SECRET, CONSOLE)
                 .directory(folder.toFile())
                 .redirectError(log.toFile())
                 .start();

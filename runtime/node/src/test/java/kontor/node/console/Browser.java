@@ -5,21 +5,17 @@ import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kontor.node.Patience;
+import kontor.testkit.TestTools;
 
-/** Debian's chromium in headless mode, driven by Playwright. */
+/** Chromium in headless mode, driven by Playwright. */
 final class Browser implements AutoCloseable {
-    private static final List<String> NAMES =
-            List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     private static final long PATIENCE_MILLIS = Patience.USUAL.toMillis();
     private static final Map<String, String> ENVIRONMENT = Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
 
@@ -27,8 +23,7 @@ final class Browser implements AutoCloseable {
     private final com.microsoft.playwright.Browser browser;
 
     Browser() {
-        awaitInstallation();
-        var program = find(System.getenv().getOrDefault("PATH", ""));
+        var program = find(TestTools.installed());
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
         playwright = Playwright.create(new Playwright.CreateOptions().setEnv(ENVIRONMENT));
         var options = new LaunchOptions()
@@ -38,23 +33,9 @@ final class Browser implements AutoCloseable {
         browser = playwright.chromium().launch(options);
     }
 
-    // ./kontor test may still be installing the browser.
-    private static void awaitInstallation() {
-        Optional.ofNullable(System.getenv("KONTOR_BROWSER_INSTALLER"))
-                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)))
-                .ifPresent(installer -> installer.onExit().join());
-    }
-
     /** Returns the program, or fails with the command that installs it. */
-    static Path find(String path) {
-        return Stream.of(path.split(File.pathSeparator, -1))
-                .filter(folder -> !folder.isEmpty())
-                .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name)))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException(
-                                "the console's tests need chromium, which is not on the PATH. Install it: apt-get install -y chromium"));
+    static Path find(TestTools tools) {
+        return tools.find("chromium");
     }
 
     // Chromium's sandbox does not work for root, and builds in containers run as root.

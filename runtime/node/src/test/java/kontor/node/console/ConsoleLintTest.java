@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import kontor.kernel.model.Json;
 import kontor.node.Npm;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,8 @@ class ConsoleLintTest {
         Npm.copyFiles(Path.of("src/main/resources/kontor/console"), scripts);
         Files.writeString(scripts.resolve(FAULTY), "const unused = document.title + misspelt;\n");
         var log = folder.resolve("eslint.log");
-        var eslint = new ProcessBuilder("node_modules/.bin/eslint", "--format", "json", "console")
+        var eslint = TestTools.installed()
+                .process("node", "node_modules/.bin/eslint", "--format", "json", "console")
                 .directory(folder.toFile())
                 .redirectError(log.toFile())
                 .start();

@@ -13,6 +13,8 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,6 +183,7 @@ class ConsoleReachTest {
 
     @Test
     void withoutChromiumTheBuildStopsWithTheLineThatInstallsIt(@TempDir Path empty) {
-        assertThatThrownBy(() -> Browser.find(empty.toString())).hasMessageEndingWith("apt-get install -y chromium");
+        var tools = new TestTools(Map.of("HOME", empty.toString(), "PATH", empty.toString()));
+        assertThatThrownBy(() -> Browser.find(tools)).hasMessageEndingWith("run ./kontor setup");
     }
 }

@@ -2,16 +2,16 @@ package kontor.node.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import kontor.node.Patience;
+import kontor.testkit.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prometheus' and Redocly's own linters pass what a node serves. Needs npm, and promtool, which ./kontor test installs. */
+/** Prometheus' and Redocly's own linters pass what a node serves. */
 @UsesSharedNode
 @Tag("slow")
 class LintersTest {
@@ -27,15 +27,14 @@ class LintersTest {
         this.node = node;
     }
 
-    private void passes(String command) throws Exception {
+    private void passes(String tool, String command) throws Exception {
         var output = folder.resolve("output");
         var builder = new ProcessBuilder("bash", "-ec", command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         var variables = builder.environment();
-        var cache = variables.getOrDefault("XDG_CACHE_HOME", variables.get("HOME") + "/.cache");
-        variables.merge("PATH", File.pathSeparator + cache + "/kontor/tools", String::concat);
+        variables.put("PATH", TestTools.installed().pathWith(tool));
         variables.put("RULES", ROOT.resolve("docker/prometheus").toString());
         variables.put("REDOCLY_TELEMETRY", "off");
         variables.put("REDOCLY_SUPPRESS_UPDATE_NOTICE", "true");
@@ -44,7 +43,7 @@ class LintersTest {
             assertThat(process.waitFor(Patience.LONG.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             assertThat(process.exitValue())
-                    .as("%s%n%s%n./kontor test installs missing programs", command, Files.readString(output))
+                    .as("%s%n%s", command, Files.readString(output))
                     .isZero();
         } finally {
             process.destroyForcibly();
@@ -59,7 +58,7 @@ class LintersTest {
                 answer -> answer.text().contains("kontor_connector_calls"));
         Files.writeString(folder.resolve("metrics"), metrics.text());
 
-        passes("promtool check metrics < metrics");
+        passes("promtool", "promtool check metrics < metrics");
         assertThat(metrics.text()).contains("kontor_http_errors_total{route=\"/events\"}");
     }
 
@@ -72,7 +71,9 @@ class LintersTest {
 
     @Test
     void theAlertsAreValidAndSeeTheFirstFailure() throws Exception {
-        passes("promtool check rules \"$RULES/alerts.yaml\"; promtool test rules \"$RULES/alerts.test.yaml\"");
+        passes(
+                "promtool",
+                "promtool check rules \"$RULES/alerts.yaml\"; promtool test rules \"$RULES/alerts.test.yaml\"");
     }
 
     @Test
@@ -80,7 +81,7 @@ class LintersTest {
         Files.writeString(
                 folder.resolve("openapi.json"), node.get("/openapi.json").text());
 
-        passes("""
+        passes("npm", """
                 npm install --prefix . --prefer-offline --ignore-scripts --no-audit --no-fund --no-save --silent %s
                 node_modules/.bin/redocly lint openapi.json --format summary""".formatted(REDOCLY));
     }

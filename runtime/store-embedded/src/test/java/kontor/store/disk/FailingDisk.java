@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import kontor.testkit.TestTools;
 
 /** The disk under SQLite's native calls and the JDK's. It works in a process that has preloaded {@code failing-disk.c}. */
 @SuppressWarnings({"restricted", "EnumOrdinal"})
@@ -64,8 +65,8 @@ final class FailingDisk {
         try (var text = Objects.requireNonNull(FailingDisk.class.getResourceAsStream("/disk/failing-disk.c"))) {
             Files.copy(text, source);
         }
-        var gcc = new ProcessBuilder(
-                        "gcc", "-w", "-shared", "-fPIC", "-o", compiled.toString(), source.toString(), "-ldl")
+        var gcc = TestTools.installed()
+                .process("gcc", "-w", "-shared", "-fPIC", "-o", compiled.toString(), source.toString(), "-ldl")
                 .redirectErrorStream(true)
                 .start();
         var output = gcc.inputReader().readAllAsString();

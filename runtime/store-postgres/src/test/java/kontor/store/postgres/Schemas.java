@@ -20,10 +20,28 @@ final class Schemas {
         admin(
                 "postgres",
                 "CREATE ROLE depot LOGIN PASSWORD '" + PASSWORD + "'",
-                "CREATE DATABASE depot OWNER depot TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de'",
+                "CREATE DATABASE depot OWNER depot TEMPLATE template0 " + languageCollation(),
                 "ALTER DATABASE depot SET synchronous_commit = off",
                 "ALTER DATABASE depot SET default_transaction_isolation = serializable");
         return "depot";
+    }
+
+    // The PostgreSQL 15 of conda-forge is built without ICU, so it sorts by a language of the operating system.
+    private static String languageCollation() {
+        var query = """
+                SELECT collprovider = 'i', collcollate FROM pg_collation
+                WHERE collprovider = 'i' OR collcollate ~* '^[a-z]+_[a-z]+[.]utf-?8$' ORDER BY 1 DESC, 2""";
+        try (var connection = PostgresServer.shared().connect("postgres");
+                var statement = connection.createStatement();
+                var row = statement.executeQuery(query)) {
+            if (!row.next()) {
+                throw new IllegalStateException("this test needs the collation of a language, but PostgreSQL has no ICU"
+                        + " and the system has no such locale; install one, for example en_US.UTF-8");
+            }
+            return row.getBoolean(1) ? "LOCALE_PROVIDER icu ICU_LOCALE 'de'" : "LOCALE '" + row.getString(2) + "'";
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     static void admin(String database, String... statements) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.testkit.TestTools;
 
 /** Finds the JDK 17 that Cassandra runs on. */
 final class Jdk17 {
@@ -27,14 +28,11 @@ final class Jdk17 {
             }
         }
         PLACES.forEach(place -> homes.addAll(children(place)));
-        return homes.stream()
+        var launchers = homes.stream()
                 .flatMap(home -> List.of(home, home.resolve("Contents/Home")).stream())
                 .filter(Jdk17::is17)
-                .map(home -> home.resolve("bin/java"))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Cassandra needs a Java 17, and there is none in " + PLACES
-                        + ". Install one (apt-get install -y openjdk-17-jre-headless), or name its home in the"
-                        + " environment variable KONTOR_JAVA_17"));
+                .map(home -> home.resolve("bin/java"));
+        return TestTools.installed().find("java17", launchers);
     }
 
     private static List<Path> children(Path folder) {

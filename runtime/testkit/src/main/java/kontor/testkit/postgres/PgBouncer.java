@@ -9,7 +9,7 @@ import java.util.List;
 import kontor.testkit.FreePorts;
 
 /**
- * A real PgBouncer from the system's packages, in transaction mode, on a free loopback port. It lets one role into every database of a
+ * A real PgBouncer in transaction mode, on a free loopback port. It lets one role into every database of a
  * {@link PostgresServer}, and ends with the process that started it.
  */
 public final class PgBouncer implements AutoCloseable {

@@ -15,7 +15,7 @@ import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real PostgreSQL from the system's packages, on a free loopback port, with its data in a temporary folder. The test's
+ * A real PostgreSQL on a free loopback port, with its data in a temporary folder. The test's
  * class path must have the JDBC driver.
  *
  * <p>The server ends with the process that started it, however that process ends: a watchdog shell stops the server and

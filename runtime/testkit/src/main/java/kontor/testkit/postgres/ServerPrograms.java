@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import kontor.testkit.TestTools;
 
 /** Runs the programs of PostgreSQL and PgBouncer in a folder, which has their output in {@code server.log}. */
 final class ServerPrograms {
@@ -18,7 +19,8 @@ final class ServerPrograms {
     private static final Duration PAUSE = Duration.ofMillis(50);
     // Both refuse to run as root.
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
-    private static final String UNPRIVILEGED = "nobody";
+    // The user and group that Linux reserves for "nobody", whatever their names are.
+    private static final int UNPRIVILEGED = 65534;
 
     /** A question to a server that may not answer yet. */
     interface Condition {
@@ -33,11 +35,7 @@ final class ServerPrograms {
 
     /** Gives a file to the account that the programs run as. */
     static Path handOver(Path file) throws IOException {
-        return IS_ROOT
-                ? Files.setOwner(
-                        file,
-                        file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(UNPRIVILEGED))
-                : file;
+        return IS_ROOT ? Files.setAttribute(file, "unix:uid", UNPRIVILEGED) : file;
     }
 
     /** Runs a program to its end. */
@@ -87,7 +85,7 @@ final class ServerPrograms {
         var words = new ArrayList<>(given);
         words.set(0, find(words.getFirst()).toString());
         if (IS_ROOT) {
-            words.addAll(0, List.of("setpriv", "--reuid", UNPRIVILEGED, "--regid", "65534", "--clear-groups"));
+            words.addAll(0, List.of("setpriv", "--reuid=" + UNPRIVILEGED, "--regid=" + UNPRIVILEGED, "--clear-groups"));
         }
         return words;
     }
@@ -95,14 +93,8 @@ final class ServerPrograms {
     // Debian keeps the server's programs off the PATH, in a folder for each version, and PgBouncer in /usr/sbin.
     private static Path find(String program) {
         var versions = Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]);
-        var path = Objects.requireNonNullElse(System.getenv("PATH"), "") + File.pathSeparator + "/usr/sbin";
-        return Stream.concat(
-                        Stream.of(versions).map(one -> one.toPath().resolve("bin")),
-                        Stream.of(path.split(File.pathSeparator, -1)).map(Path::of))
-                .map(one -> one.resolve(program))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("this test needs " + program
-                        + ", which is neither on the PATH nor in /usr/lib/postgresql; ./kontor test installs it"));
+        var folders = Stream.concat(
+                Stream.of(versions).map(one -> one.toPath().resolve("bin")), Stream.of(Path.of("/usr/sbin")));
+        return TestTools.installed().find(program, folders.map(one -> one.resolve(program)));
     }
 }

@@ -1,6 +1,5 @@
 package kontor.testkit.s3;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -15,8 +14,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import kontor.testkit.FreePorts;
+import kontor.testkit.TestTools;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +78,12 @@ public final class S3Server implements AutoCloseable {
 
     /** Starts the server on the objects in its folder, and waits until it accepts connections. */
     public void start() throws IOException {
-        var command = new ArrayList<>(
-                List.of("/bin/sh", "-c", WATCHED, "sh", program().toString()));
+        var command = new ArrayList<>(List.of(
+                "/bin/sh",
+                "-c",
+                WATCHED,
+                "sh",
+                TestTools.installed().find("rclone").toString()));
         command.addAll(List.of(SERVE.split(" ", -1)));
         command.addAll(List.of("--addr", "127.0.0.1:" + port, "--auth-key", ACCESS_KEY + "," + secret));
         shell = new ProcessBuilder(command)
@@ -100,18 +103,6 @@ public final class S3Server implements AutoCloseable {
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }
-    }
-
-    // The one that ./kontor test installs comes first, since that of the system may be too old to serve S3.
-    private static Path program() {
-        var cache = Objects.requireNonNullElse(System.getenv("XDG_CACHE_HOME"), System.getenv("HOME") + "/.cache");
-        var path = Objects.requireNonNullElse(System.getenv("PATH"), "").split(File.pathSeparator, -1);
-        return Stream.concat(Stream.of(cache + "/kontor/rclone/bin"), Stream.of(path))
-                .map(one -> Path.of(one, "rclone"))
-                .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "this test needs rclone, which is not on the PATH; ./kontor test installs it"));
     }
 
     /** Returns the name of an empty bucket that nobody has used. */
