@@ -8,7 +8,6 @@ conda_package() {
         java17) echo openjdk=17.0.18 ;;
         rclone) echo rclone=1.73.3 ;;
         gradle) echo gradle=9.3.1 ;;
-        promtool) echo prometheus=2.34.0 ;;
         npm) echo nodejs=22.22.3 ;;
         python3) echo python=3.12.15 ;;
         shellcheck) echo shellcheck=0.11.0 ;;
@@ -25,8 +24,8 @@ install_tool() {
         # Debian's rclone, Gradle and Node.js are too old. Gradle's dependency would be another JDK.
         rclone | gradle) from_conda "$1" "bin/$1" --no-deps ;;
         npm) from_conda "$1" bin/node ;;
-        # Debian's is the newer one. Since Debian 13 it has a package of its own.
-        promtool) from_debian "$1" usr/bin/promtool promtool prometheus || from_conda "$1" bin/promtool ;;
+        # The Prometheus of conda-forge lacks it. Since Debian 13 it has a package of its own.
+        promtool) from_debian "$1" usr/bin/promtool promtool prometheus ;;
         python3 | shellcheck) from_conda "$1" "bin/$1" || from_debian "$1" "usr/bin/$1" "$1" ;;
         chromium) from_debian "$1" usr/lib/chromium/chromium-headless-shell chromium-headless-shell ;;
         gcc) from_conda "$1" bin/gcc ;;
