@@ -16,6 +16,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
+    <!-- The tests set the node's clock to the day on which a release stored its data. -->
+    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} --add-opens=java.base/java.time=ALL-UNNAMED</kontor.test.flags>
   </properties>
 
   <dependencies>
@@ -59,14 +61,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The tests set the node's clock to the day on which a release stored its data. -->
-          <argLine>${kontor.jvm.flags} ${kontor.test.compiler} --add-opens=java.base/java.time=ALL-UNNAMED</argLine>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Finds the tools of the integration tests, and offers them to the tests or hides them. ./kontor sources this file and defines `say`.
-# Each program that is found gets a link in one folder, where kontor.testkit.TestTools looks first.
+# Each program that is found gets a link in one folder, where kontor.testkit.tools.TestTools looks first.
 
 # shellcheck source=runtime/test-runner/setup.sh
 . "$(dirname "${BASH_SOURCE[0]}")/setup.sh"

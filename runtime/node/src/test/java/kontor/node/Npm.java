@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** Installs the projects under {@code src/test/js}, with the packages of their lock files. */
 public final class Npm {

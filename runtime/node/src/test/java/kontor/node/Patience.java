@@ -10,7 +10,7 @@ public final class Patience {
     /** For an answer, or for something to happen in a node. */
     public static final Duration USUAL = Duration.ofSeconds(Long.getLong("kontor.patience", 180));
 
-    /** For a process, or for a whole load. Processes run at a {@link LowPriority}, so other work slows them most. */
+    /** For a process, or for a whole load. */
     public static final Duration LONG = USUAL.multipliedBy(10);
 
     private Patience() {}

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import kontor.node.LowPriority;
 import kontor.node.Patience;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
@@ -149,9 +148,7 @@ class ArchiveIT {
     }
 
     private ProcessBuilder builder(List<String> command, Map<String, String> variables) {
-        var builder = new ProcessBuilder(LowPriority.of(command))
-                .directory(elsewhere.toFile())
-                .redirectErrorStream(true);
+        var builder = new ProcessBuilder(command).directory(elsewhere.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_") || name.startsWith("XDG_"));
         builder.environment().put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("KONTOR_JAVA_OPTS", "-XX:TieredStopAtLevel=1");

@@ -23,7 +23,7 @@ import kontor.node.Patience;
 import kontor.node.change.Operator;
 import kontor.node.change.Stage;
 import kontor.node.config.NodeConfig;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

@@ -10,7 +10,7 @@ import java.util.Map;
 import kontor.node.TestNode;
 import kontor.node.http.Rentals;
 import kontor.node.process.TakesMinutes;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

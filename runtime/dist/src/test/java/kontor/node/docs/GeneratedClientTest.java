@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.node.TestNode;
 import kontor.node.docs.Document.Block;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

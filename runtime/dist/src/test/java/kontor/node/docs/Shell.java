@@ -7,11 +7,9 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import kontor.node.LowPriority;
 import kontor.node.Patience;
 
 /** A bash into which blocks are pasted one after another. Closing it ends it and every process that it started. */
@@ -34,7 +32,7 @@ final class Shell implements AutoCloseable {
 
     /** Starts a shell in a folder, with these variables added to this process's; Kontor's own are not inherited. */
     static Shell start(Path folder, Map<String, String> variables) throws IOException {
-        var builder = new ProcessBuilder(LowPriority.of(List.of("bash", "--noprofile", "--norc")))
+        var builder = new ProcessBuilder("bash", "--noprofile", "--norc")
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_"));

@@ -3,9 +3,7 @@ package kontor.node.docs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import kontor.node.LowPriority;
 import kontor.node.Patience;
 
 /** A second terminal, in which one command keeps running while the reader continues in the first. */
@@ -21,8 +19,7 @@ final class Terminal implements AutoCloseable {
     }
 
     static Terminal run(String command, Path folder, Map<String, String> variables) throws IOException {
-        var builder = new ProcessBuilder(
-                        LowPriority.of(List.of("bash", "--noprofile", "--norc", "-c", "exec " + command)))
+        var builder = new ProcessBuilder("bash", "--noprofile", "--norc", "-c", "exec " + command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_"));

@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;

@@ -9,13 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kontor.node.LowPriority;
 import kontor.node.Patience;
 import kontor.testkit.FreePorts;
 
@@ -89,6 +89,8 @@ final class NodeProcess implements AutoCloseable {
         var command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(FLAGS);
+        command.add("-XX:+UseCompactObjectHeaders");
+        command.addAll(StartUpCache.flags());
         command.addAll(List.of("-jar", JAR.toString()));
         command.addAll(arguments);
         var errors = Files.createTempFile(folder, "command", ".log");
@@ -130,7 +132,8 @@ final class NodeProcess implements AutoCloseable {
     private static Path jar(String module) {
         try (Stream<Path> files = Files.list(ROOT.resolve(module).resolve("target"))) {
             return files.filter(file -> file.getFileName().toString().matches("kontor-.*\\d\\.jar"))
-                    .findFirst()
+                    // The jar of an earlier version stays until mvn clean.
+                    .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
                     .orElseThrow(() -> new IllegalStateException("no jar in " + module + "/target; run mvn -B verify"));
         } catch (IOException e) {
             throw new IllegalStateException("no " + module + "/target; run mvn -B verify", e);
@@ -153,8 +156,7 @@ final class NodeProcess implements AutoCloseable {
                 Integer.toString(port)));
         command.addAll(options);
         businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
-        var builder = new ProcessBuilder(
-                        environment.containsKey("KONTOR_CLUSTER_PORT") ? command : LowPriority.of(command))
+        var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("node.log").toFile()));

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kontor.node.Npm;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** npm's {@code oidc-provider} in a process of its own, with the issuers of {@code serve.js}. */
 final class CertifiedProvider implements AutoCloseable {

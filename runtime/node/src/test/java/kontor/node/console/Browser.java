@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import kontor.node.Patience;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** Chromium in headless mode, driven by Playwright. */
 final class Browser implements AutoCloseable {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import kontor.kernel.model.Json;
 import kontor.node.Npm;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** The disk under SQLite's native calls and the JDK's. It works in a process that has preloaded {@code failing-disk.c}. */
 @SuppressWarnings({"restricted", "EnumOrdinal"})

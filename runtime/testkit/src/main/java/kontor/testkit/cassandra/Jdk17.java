@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** Finds the JDK 17 that Cassandra runs on. */
 final class Jdk17 {

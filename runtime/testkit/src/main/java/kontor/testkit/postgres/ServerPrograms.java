@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 
 /** Runs the programs of PostgreSQL and PgBouncer in a folder, which has their output in {@code server.log}. */
 final class ServerPrograms {

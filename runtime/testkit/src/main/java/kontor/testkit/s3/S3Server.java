@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.testkit.FreePorts;
-import kontor.testkit.TestTools;
+import kontor.testkit.tools.TestTools;
 import org.jspecify.annotations.Nullable;
 
 /**

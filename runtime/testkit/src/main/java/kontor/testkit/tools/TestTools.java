@@ -1,4 +1,4 @@
-package kontor.testkit;
+package kontor.testkit.tools;
 
 import java.io.File;
 import java.io.IOException;
@@ -69,8 +69,7 @@ public final class TestTools {
         return links() + File.pathSeparator + variables.getOrDefault("PATH", "");
     }
 
-    // Returns the link's target, because a server that runs as another user may not be able to enter the folder of
-    // links.
+    // Returns the link's target, because a server that runs as another user may not reach the link.
     private Optional<Path> linked(String program) {
         var link = links().resolve(program);
         try {

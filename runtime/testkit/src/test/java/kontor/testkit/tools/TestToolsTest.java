@@ -1,4 +1,4 @@
-package kontor.testkit;
+package kontor.testkit.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
