@@ -30,7 +30,7 @@ record Planner(Path root, Options options, FailedClasses failed) {
             batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties()));
         }
         batches.sort(Comparator.comparing(Batch::group)
-                .thenComparing(batch -> -batch.tests().size()));
+                .thenComparingInt(batch -> -batch.tests().size()));
         return batches;
     }
 
