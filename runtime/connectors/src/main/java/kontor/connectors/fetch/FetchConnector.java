@@ -109,8 +109,10 @@ public final class FetchConnector implements Connector {
         } catch (KontorException e) {
             throw new KontorException(e.code(), secrets.mask(e.getMessage()));
         } catch (IOException e) {
+            var what = describe(validated.method(), validated.url());
+            var reason = secrets.mask(e.getMessage());
             // Without the cause, whose message cannot be cleared of secrets.
-            throw new IOException(describe(validated.method(), validated.url()) + ": " + secrets.mask(e.getMessage()));
+            throw new IOException(reason.startsWith(what + " ") ? reason : what + ": " + reason);
         }
     }
 

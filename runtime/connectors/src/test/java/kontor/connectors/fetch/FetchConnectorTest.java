@@ -156,6 +156,15 @@ class FetchConnectorTest {
     }
 
     @Test
+    void aTransientFailureNamesTheRequestOnce() {
+        assertThatThrownBy(() -> fetchAnswered(aResponse().withStatus(503).withBody("busy")))
+                .hasMessage("GET " + url("/it") + " answered 503: busy");
+        assertThatThrownBy(() -> fetchAnswered(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER)))
+                .message()
+                .containsOnlyOnce("GET " + url("/it"));
+    }
+
+    @Test
     void aBrokenConnectionIsTransient() {
         assertThatThrownBy(() -> fetchAnswered(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER)))
                 .isExactlyInstanceOf(IOException.class);
