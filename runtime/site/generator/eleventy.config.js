@@ -3,10 +3,10 @@
 import { copyFileSync, mkdirSync } from "node:fs";
 import { posix } from "node:path";
 import process from "node:process";
-import { llmsFull, llmsIndex } from "./llms.js";
+import { llmsFull, llmsIndex, markdownAt } from "./llms.js";
 import { INDEX, readNavigation } from "./navigation.js";
 import { readPages } from "./pages.js";
-import { addressOf, locate, relative } from "./repository.js";
+import { addressOf, isMarkdown, locate, relative } from "./repository.js";
 
 function copy(path, destination) {
   mkdirSync(posix.dirname(destination), { recursive: true });
@@ -15,11 +15,12 @@ function copy(path, destination) {
 
 export default function (eleventy) {
   const navigation = readNavigation();
-  const { pages, files } = readPages();
+  const { pages, images } = readPages();
   // The content is final. A template engine would take the braces in code samples for its own.
   const add = (permalink, content, data) => eleventy.addTemplate(`${permalink}.html`, content, { permalink, templateEngineOverride: false, ...data });
 
   pages.forEach((page) => add(addressOf(page.path), page.html, { layout: "page.njk", document: page }));
+  pages.filter(({ path }) => isMarkdown(path)).forEach(({ path }) => add(path, markdownAt(path, path)));
   add("llms.txt", llmsIndex(navigation));
   add("llms-full.txt", llmsFull(navigation));
 
@@ -29,7 +30,7 @@ export default function (eleventy) {
   eleventy.setLayoutsDirectory("layouts");
   eleventy.addPassthroughCopy("assets");
   eleventy.on("eleventy.after", ({ directories: { output } }) => {
-    files.forEach((path) => copy(path, posix.join(output, path)));
+    images.forEach((path) => copy(path, posix.join(output, path)));
     copy("runtime/node/src/main/resources/kontor/console/icon.svg", posix.join(output, "assets/icon.svg"));
   });
 }

@@ -28,6 +28,13 @@ export function render(text, rewrite) {
   return { headings, html: markdown.renderer.render(tokens, markdown.options, {}) };
 }
 
+/** Returns the Markdown with the target of each inline link and image replaced by `rewrite(target)`. */
+export function rewriteSource(text, rewrite) {
+  // Code can look like a link, so only the targets that the parser finds are replaced.
+  const targets = new Set(parse(text).flatMap((token) => token.children ?? []).map((token) => token.attrGet("href") ?? token.attrGet("src")));
+  return text.replace(/(?<=]\()[^\s)]+/g, (target) => (targets.has(markdown.normalizeLink(target)) ? rewrite(target) : target));
+}
+
 function anchorHeadings(tokens) {
   const slugger = new Slugger();
   return tokens.flatMap((token, i) => {

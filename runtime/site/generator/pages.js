@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { escape, highlight, render } from "./markdown.js";
 import { addressOf, exists, filesIn, isFolder, isImage, isMarkdown, read, relative, resolve } from "./repository.js";
 
-/** Returns the pages, and the files that are published as they are: images, and the Markdown that llms.txt leads to. */
+/** Returns the pages, and the images that they refer to. */
 export function readPages() {
   const paths = new Set(["README.md", ...filesIn("docs").filter(isMarkdown)]);
   const pages = [];
@@ -12,7 +12,7 @@ export function readPages() {
   for (const path of paths) {
     if (!isImage(path)) pages.push({ path, title: path, ...content(path, (link) => follow(path, link, paths)) });
   }
-  return { pages, files: [...paths].filter((path) => isImage(path) || isMarkdown(path)) };
+  return { pages, images: [...paths].filter(isImage) };
 }
 
 function follow(page, link, paths) {

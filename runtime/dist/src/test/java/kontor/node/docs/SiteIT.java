@@ -108,8 +108,21 @@ class SiteIT {
         assertThat(index).startsWith("# Kontor\n\n> ");
         assertThat(matches(ENTRY_TITLE, index)).containsAll(indexTitles());
         assertThat(matches(MARKDOWN_LINK, index)).contains("docs/tutorial.md").allMatch(SiteIT::leadsSomewhere);
-        assertThat(Files.readString(SITE.resolve("llms-full.txt")))
-                .contains(Files.readString(Document.root().resolve("docs/tutorial.md")));
+        assertThat(withoutLinkTargets(SITE.resolve("llms-full.txt")))
+                .contains(withoutLinkTargets(Document.root().resolve("docs/tutorial.md")));
+    }
+
+    @Test
+    void everyLinkInTheFullTextAndTheMarkdownCopiesLeadsToAFile() throws IOException {
+        var texts = Sources.read(List.of(FOLDER), Pattern.compile(".*(\\.md|llms-full\\.txt)"));
+        assertThat(texts).containsKeys(FOLDER + "/llms-full.txt", FOLDER + "/docs/tutorial.md");
+        texts.forEach((path, text) -> assertThat(matches(MARKDOWN_LINK, text.replaceAll("(?s)(`+).*?\\1", "")))
+                .as(path)
+                .map(link -> URI.create(path).resolve(link))
+                .filteredOn(link -> !link.isAbsolute())
+                .allSatisfy(link -> assertThat(Document.root().resolve(link.getPath()))
+                        .isRegularFile()
+                        .startsWith(SITE)));
     }
 
     @Test
@@ -124,6 +137,7 @@ class SiteIT {
         try (var shell = Shell.start(folder, VARIABLES)) {
             assertThat(shell.run("node search.mjs " + url + " saga")).contains("/docs/recipes/saga.html");
             assertThat(shell.run("node search.mjs " + url + " KON-2414")).contains("/docs/errors.html");
+            assertThat(shell.run("node search.mjs " + url + " 'API key'")).contains("/docs/access.html");
         }
     }
 
@@ -145,6 +159,10 @@ class SiteIT {
             assertThat(shell.run("node_modules/.bin/eslint --max-warnings 0 --format json generator"))
                     .contains("eleventy.config.js", "search.js");
         }
+    }
+
+    private static String withoutLinkTargets(Path file) throws IOException {
+        return MARKDOWN_LINK.matcher(Files.readString(file)).replaceAll("]()");
     }
 
     private static List<String> indexTitles() throws IOException {
