@@ -24,6 +24,12 @@ public final class FolderOptions {
             description = "A jar with a business or a vocabulary; may be given several times.")
     private List<Path> businesses = new ArrayList<>();
 
+    @Option(
+            names = "--fallback-business",
+            hidden = true,
+            description = "A jar to load only if no business is named. The launcher offers the examples this way.")
+    private List<Path> fallbacks = new ArrayList<>();
+
     boolean hasData() {
         return data != null;
     }
@@ -38,6 +44,9 @@ public final class FolderOptions {
         var named = environment.get("KONTOR_CONF");
         var file = conf != null ? conf : named == null || named.isBlank() ? null : Path.of(named);
         var config = NodeConfig.load(file, environment).withBusinesses(businesses);
+        if (config.businesses().isEmpty()) {
+            config = config.withBusinesses(fallbacks);
+        }
         return data == null ? config : config.withData(data);
     }
 }
