@@ -122,7 +122,6 @@
     <postgresql.version>42.7.15</postgresql.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
-    <surefire.version>3.6.0</surefire.version>
     <tink.version>1.24.0</tink.version>
     <stripe.version>33.3.0</stripe.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -708,7 +707,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>${surefire.version}</version>
+          <version>3.6.0</version>
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>
@@ -719,7 +718,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>${surefire.version}</version>
+          <version>3.6.0</version>
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>

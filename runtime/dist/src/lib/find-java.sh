@@ -55,3 +55,11 @@ find_java() {
     say "or point KONTOR_JAVA_HOME at one."
     exit 1
 }
+
+# Java decodes arguments, variables and names of files as ASCII if there is no locale, as under cron, or if any part of it is not
+# installed, as after ssh.
+use_unicode_locale() {
+    case "$(locale charmap 2>&1 || true)" in
+        *ANSI_X3.4-1968* | *LC_ALL*) export LC_ALL=C.UTF-8 ;;
+    esac
+}

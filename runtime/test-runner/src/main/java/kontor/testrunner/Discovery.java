@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestIdentifier;
@@ -50,7 +51,7 @@ final class Discovery {
     }
 
     private static Set<String> tags(TestPlan plan, TestIdentifier test) {
-        return plan.getDescendants(test).stream()
+        return Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
                 .flatMap(part -> part.getTags().stream())
                 .map(TestTag::getName)
                 .collect(Collectors.toSet());

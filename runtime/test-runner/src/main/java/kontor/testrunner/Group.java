@@ -6,10 +6,10 @@ import java.util.Locale;
 enum Group {
     /** Formatting, architecture, documentation and compatibility. */
     CHECKS,
-    /** Tests that need only a JDK. */
-    CORE,
     /** Integration tests with several node processes. They mostly wait, and run one at a time beside the others. */
     CLUSTER,
+    /** Tests that need only a JDK. */
+    CORE,
     /** Tests of whole nodes, and tests that need the tools of {@code ./kontor setup}. */
     INTEGRATION,
     /** Integration tests that take measurements, and so need the machine to themselves. */

@@ -48,6 +48,18 @@ class TestRunTest {
     }
 
     @Test
+    void theTagOfAParameterizedClassDecidesItsGroup() throws Exception {
+        var annotations = """
+                @Tag("slow") @org.junit.jupiter.params.ParameterizedClass
+                @org.junit.jupiter.params.provider.ValueSource(ints = {1, 2})
+                """;
+        compile("one", annotations, "StoresTest", PASSES);
+
+        assertThat(run("integration")).isZero();
+        assertThat(printed).contains("2 passed, 0 failed");
+    }
+
+    @Test
     void oneFailureHidesNoOtherAndOnlyFailuresAreRepeatedWithTheirSeed() throws Exception {
         compile("one", "SeededTest", "@Test void draws() { assert Integer.getInteger(\"kontor.seed\", 0) != 42; }");
         compile("two", "FixtureTest", PASSES + "@BeforeAll static void start() { throw new Error(\"no server\"); }");
@@ -123,9 +135,13 @@ class TestRunTest {
     }
 
     private void compile(String module, String name, String body) throws IOException {
+        compile(module, "", name, body);
+    }
+
+    private void compile(String module, String annotations, String name, String body) throws IOException {
         var source = write(
                 module + "/" + name + ".java",
-                "package sample; import org.junit.jupiter.api.*; class " + name + " {" + body + "}");
+                "package sample; import org.junit.jupiter.api.*; " + annotations + "class " + name + " {" + body + "}");
         var classes = root.resolve(module + "/target/test-classes").toString();
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", classes, source.toString()))
                 .isZero();
