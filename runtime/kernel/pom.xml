@@ -14,7 +14,6 @@
   <description>Pure state machines and ports: messages, runs, steps, entities, triggers, schedules.</description>
 
   <properties>
-    <!-- Every other module waits for these tests. -->
     <kontor.test.classes>2</kontor.test.classes>
   </properties>
 

@@ -14,7 +14,7 @@
   <description>A running node: wiring, configuration, releases, the console.</description>
 
   <properties>
-    <!-- No other module is left to build at the same time, and many tests wait for a browser or a timer. -->
+    <!-- Many tests wait for a browser or a timer. -->
     <kontor.test.classes>3</kontor.test.classes>
   </properties>
 

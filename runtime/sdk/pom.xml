@@ -14,7 +14,6 @@
   <description>The API for authors of businesses.</description>
 
   <properties>
-    <!-- Every other module waits for these tests. -->
     <kontor.test.classes>2</kontor.test.classes>
   </properties>
 

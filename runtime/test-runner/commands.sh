@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154 # ./kontor defines home, java_home, version, installation and jar
+# shellcheck shell=bash disable=SC2154 # ./kontor defines home, java_home, version, installation, jar and build_log
 # The commands test, setup and lint of ./kontor. Maven builds once, and then TestRun starts the tests.
 
 runner=runtime/test-runner
@@ -183,7 +183,9 @@ lint_command() {
     # The linters are plugins of the compiler, which would skip the classes that were built without them.
     rm -rf "$stamp" "$home"/{runtime/*,business-examples/*,business-examples/shop/client}/target/{classes,test-classes}
     say "compiling all modules with Error Prone and NullAway ..."
-    package_tests
+    # Unlike the other builds, this one is long enough for the C2 compiler to pay off.
+    MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 ${MAVEN_OPTS:-}" package_tests
     mv "$stamp.started" "$stamp"
+    say "the compiler found no errors; its $(grep -c '^\[WARNING\].*\.java:' "$build_log" || true) warnings are in $build_log"
     return "$status"
 }

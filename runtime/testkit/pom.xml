@@ -14,7 +14,7 @@
   <description>Rehearsals of businesses in virtual time, crash injection, contract suites of the ports.</description>
 
   <properties>
-    <!-- A rehearsal uses one core, and every other module waits for these tests. -->
+    <!-- A rehearsal uses one core. -->
     <kontor.test.classes>2</kontor.test.classes>
   </properties>
 

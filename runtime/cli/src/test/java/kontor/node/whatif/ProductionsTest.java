@@ -10,9 +10,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
@@ -33,8 +31,6 @@ final class ProductionsTest {
                     .batch(8, seconds(1));
             """;
 
-    private static final Map<Sources, Path> JARS = new HashMap<>();
-
     @TempDir
     static Path shared;
 
@@ -42,7 +38,7 @@ final class ProductionsTest {
     Path folder;
 
     private static Path jar(Sources code) {
-        return JARS.computeIfAbsent(code, _ -> code.jar(shared));
+        return code.jar(shared);
     }
 
     private static Sources yard() {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.node.Npm;
 import kontor.testkit.FreePorts;
+import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 class SiteIT {
     private static final String FOLDER = "runtime/site/target/site";
     private static final Path SITE = Document.root().resolve(FOLDER);
-    private static final Map<String, String> VARIABLES = Map.of("JAVA_HOME", System.getProperty("java.home"));
+    private static final Map<String, String> VARIABLES = Map.of(
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "PATH",
+            TestTools.installed().pathWith("npm"));
     private static final Pattern LOCAL_LINK = Pattern.compile(" (?:href|src)=\"(?![a-z]+:)([^\"]+)\"");
     private static final Pattern OUTSIDE_RESOURCE =
             Pattern.compile("( src=|<link[^>]* href=|url\\(|@import )[\"']?(https?:)?//");

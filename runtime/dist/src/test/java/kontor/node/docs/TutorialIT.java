@@ -35,6 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialIT {
     private static final Duration LOOKING = Patience.LONG;
 
+    /** Maven and the JVM of its tests exit before the C2 compiler pays off. */
+    private static final String QUICK_START =
+            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -DargLine=-XX:TieredStopAtLevel=1";
+
     @TempDir
     Path folder;
 
@@ -172,7 +176,7 @@ class TutorialIT {
         var inherited = System.getenv();
         var local = "-Dmaven.repo.local=" + repository.folder();
         variables.put("PATH", archive.resolve("bin") + File.pathSeparator + inherited.get("PATH"));
-        variables.put("MAVEN_OPTS", inherited.getOrDefault("MAVEN_OPTS", "") + " " + local);
+        variables.put("MAVEN_OPTS", inherited.getOrDefault("MAVEN_OPTS", "") + " " + QUICK_START + " " + local);
         variables.put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
         variables.put("KONTOR_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 " + local);
         variables.put("KONTOR_HTTP_PORT", Integer.toString(port));

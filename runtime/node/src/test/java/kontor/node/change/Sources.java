@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ public record Sources(Map<String, String> files) {
             import kontor.sdk.builtin.Email.Mail;
             import org.jspecify.annotations.Nullable;
             """;
+
+    /** Many tests start from the same sources. Each gets its own copy of the jar, which it may damage or delete. */
+    private static final Map<Compilation, byte[]> JARS = new ConcurrentHashMap<>();
+
+    private record Compilation(Map<String, String> files, String classPath) {}
 
     /** A vocabulary without nouns, and the name of its business. */
     public static Sources of(String pack, String business) {
@@ -64,7 +70,18 @@ public record Sources(Map<String, String> files) {
 
     /** Builds a new jar in a folder. Beside the sdk, its sources see the class path entries of the given classes. */
     public Path jar(Path folder, Class<?>... uses) {
-        return compiled(folder, List.of("-cp", classPath(uses)));
+        var compilation = new Compilation(Map.copyOf(files), classPath(uses));
+        try {
+            var known = JARS.get(compilation);
+            if (known != null) {
+                return Files.write(Files.createTempDirectory(folder, "release").resolve("business.jar"), known);
+            }
+            var jar = compiled(folder, List.of("-cp", compilation.classPath()));
+            JARS.put(compilation, Files.readAllBytes(jar));
+            return jar;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Builds a new jar in a folder. Beside the sdk, its sources see the given jars, which it does not contain. */

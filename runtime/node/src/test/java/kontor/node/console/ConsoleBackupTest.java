@@ -3,7 +3,6 @@ package kontor.node.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A backup whose place is away, as the console and Prometheus see it. */
 @Tag("slow")
+@UsesConsole
 class ConsoleBackupTest {
     @Test
-    void theOverviewWarnsUntilTheBackupHasCaughtUp(@TempDir Path folder) throws IOException {
+    void theOverviewWarnsUntilTheBackupHasCaughtUp(Console console, @TempDir Path folder) throws IOException {
         var place = Files.writeString(folder.resolve("backup"), "a file is in the way");
         try (var node = TestNode.start(null, Map.of("KONTOR_BACKUP_TO", place.toString()), AcmeAnalytics.class);
-                var browser = new Browser();
-                var window = browser.open(node.url(), new NewContextOptions())) {
+                var window = console.open(node.url())) {
             var caller = new Caller(node.url(), "");
             assertThat(window.go("").getByText("The backup fails")).isVisible();
             assertThat(caller.get("/metrics").text())

@@ -5,7 +5,6 @@ import static kontor.node.console.Find.field;
 import static kontor.node.console.Find.hasText;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The console of a node that has just been started. */
 @Tag("slow")
+@UsesConsole
 class ConsoleFirstLookTest {
     /** A quarter of an hour without the node, between samples that are five seconds apart. */
     private static final String GAP = """
@@ -25,10 +25,9 @@ class ConsoleFirstLookTest {
             }""";
 
     @Test
-    void anEmptyNodeSaysWhatToDoAndShowsWhatCameOfIt() {
+    void anEmptyNodeSaysWhatToDoAndShowsWhatCameOfIt(Console console) {
         try (var node = TestNode.start(null, Map.of(), AcmeAnalytics.class);
-                var browser = new Browser();
-                var window = browser.open(node.url(), new NewContextOptions())) {
+                var window = console.open(node.url())) {
             for (var place : List.of("events", "runs", "db/Account", "deliveries")) {
                 assertThat(window.go(place).locator("tbody")).containsText(" yet. ");
             }

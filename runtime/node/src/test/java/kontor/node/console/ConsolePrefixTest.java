@@ -2,7 +2,6 @@ package kontor.node.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.microsoft.playwright.Browser.NewContextOptions;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The console behind a proxy that serves the node under a path prefix. */
 @Tag("slow")
+@UsesConsole
 class ConsolePrefixTest {
     private static final String PREFIX = "/kontor";
 
@@ -49,13 +49,12 @@ class ConsolePrefixTest {
     }
 
     @Test
-    void itFindsItsFilesAndTheNode() throws IOException {
+    void itFindsItsFilesAndTheNode(Console console) throws IOException {
         try (var node = TestNode.start(null, Map.of(), AcmeAnalytics.class);
-                var http = HttpClient.newHttpClient();
-                var browser = new Browser()) {
+                var http = HttpClient.newHttpClient()) {
             var proxy = proxy(node.url(), http);
             var url = "http://127.0.0.1:" + proxy.getAddress().getPort() + PREFIX + "/";
-            try (var window = browser.open(url, new NewContextOptions())) {
+            try (var window = console.open(url)) {
                 window.page().navigate(url + "#/db/Account");
                 assertThat(window.page().locator("tbody")).containsText(" yet. ");
                 window.page().navigate(url + "#/schedules");
