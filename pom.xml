@@ -70,6 +70,7 @@
       junit.jupiter.execution.parallel.config.strategy = fixed
       junit.jupiter.execution.parallel.config.fixed.parallelism = ${kontor.test.classes}
       junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+      junit.platform.discovery.issue.severity.critical = WARNING
     </kontor.test.junit>
 
     <angus-mail.version>2.0.5</angus-mail.version>

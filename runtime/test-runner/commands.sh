@@ -4,6 +4,7 @@
 runner=runtime/test-runner
 # Its time is the start of the last successful build of all modules with their tests.
 stamp="$home/target/tests.built"
+lock="$home/target/tests.lock"
 
 # shellcheck source=runtime/test-runner/tools.sh
 . "$home/$runner/tools.sh"
@@ -18,12 +19,13 @@ Usage: ./kontor test [options] [CLASS[#METHOD]...]
   --integration   The other tests: whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters. Run ./kontor setup first.
   --all           Both of the above.
   --long          Both at their full sizes, and the tests that take minutes each. This takes hours.
-  --failed        The classes that have failed and not passed since, with the same seed and sizes.
+  --failed        The classes that failed or were interrupted and have not passed since, with the same seed and sizes.
   --quick         The unit tests of the changed modules and their dependents.
   CLASS           A class of any module and group: StepsTest, 'Flow*Test', 'StepsTest#aSleep*', or the path of its source.
   -Dname=value    A system property of the tests, such as -Dkontor.seed=42. -Dtest, -Dit.test and -Dgroups select as in Maven.
 
 Other options go to Maven. For example, -pl runtime/kernel -am builds and tests a module and those that it depends on.
+Add --all to include their integration tests.
 USAGE
 }
 
@@ -44,6 +46,7 @@ parse_test_options() {
                 ;;
             --long) implied=all properties+=(-Dkontor.chaos=long) ;;
             -D | --define) set -- "" "-D${2:-}" "${@:3}" ;;
+            "" | -Dtest= | -Dit.test=) refuse "the name of a test is empty; give a class, such as StepsTest, or leave it out" ;;
             -Dtest=* | -Dit.test=*) implied=all patterns+=",${1#*=}" ;;
             -Dgroups=* | -Dkontor.chaos=long) implied=all properties+=("$1") ;;
             -D*) properties+=("$1") ;;
@@ -52,7 +55,11 @@ parse_test_options() {
                 maven_options+=("$1" "$2")
                 shift
                 ;;
-            clean) maven -q clean ;;
+            clean) lock_checkout && maven -q clean ;;
+            --*)
+                grep -qE -e "${1%%=*}( |\$)" <<<"$(maven --help)" || refuse "$1 is no option of Maven or of this command; see ./kontor test --help"
+                maven_options+=("$1")
+                ;;
             -* | install) maven_options+=("$1") ;;
             *) implied=all patterns+=",${1##*src/test/java/}" ;;
         esac
@@ -61,17 +68,61 @@ parse_test_options() {
     scope="${wanted:-$implied}" patterns="${patterns#,}"
 }
 
-# True when a source was changed, added or removed after this file was written.
-sources_changed_since() {
-    [[ ! -f "$1" ]] || [[ -n "$(find "$home/pom.xml" "$home/conf" "$home/runtime" "$home/business-examples" \
-        \( -name target -o -name node_modules \) -prune -o \
-        \( -path "$home/*/src/*" -o -name pom.xml -o -path "$home/conf/*" \) -newer "$1" -print -quit)" ]]
+# A second build would replace the jars under running tests. The lock is a link whose target is its owner's process id.
+lock_checkout() {
+    local owner
+    mkdir -p "$home/target"
+    if owner="$(readlink "$lock")" && { [[ "$owner" == "$$" ]] || ! kill -0 "$owner" 2>/dev/null; }; then rm -f "$lock"; fi
+    ln -s "$$" "$lock" 2>/dev/null ||
+        refuse "process $owner is building or testing in $home. Wait for it, or delete $lock if it is not ./kontor."
+    trap 'rm -f "$lock"' EXIT
+    # Bash handles a trapped signal only after Maven has ended, so no build outlives the lock.
+    trap 'exit 143' TERM
 }
 
-# Prints the modules whose class path Maven has written; with an argument, only those written after that file.
-built_modules() {
-    (cd "$home" && find runtime business-examples -maxdepth 4 -path '*/target/test.classpath' ${1:+-newer "$1"}) |
-        sed 's|/target/test.classpath$||' | sort
+# True when a source or a file of the installation was changed, added or removed after this file was written.
+sources_changed_since() {
+    [[ ! -f "$1" ]] || [[ -n "$(cd "$home" && find pom.xml ./*.md conf docs runtime business-examples \
+        \( -name target -o -name node_modules \) -prune -o \
+        \( -path '*/src/*' -o -name pom.xml -o -name '*.md' -o -name 'try*.sh' -o -path 'conf/*' -o -path 'docs/*' \) \
+        -newer "$1" -print -quit)" ]]
+}
+
+modules_with_tests() {
+    (cd "$home" && find runtime business-examples -maxdepth 5 -name target -prune -o -path '*/src/test/java' -print) |
+        sed 's|/src/test/java$||' | sort
+}
+
+# Prints those of the selected modules that are not built.
+unbuilt_modules() {
+    local module
+    for module in $modules $runner; do
+        [[ -f "$home/$module/target/test.classpath" && -d "$home/$module/target/test-classes" ]] || printf ' %s' "$module"
+    done
+}
+
+modules_of_last_build() {
+    local module
+    for module in $(modules_with_tests); do
+        [[ ! "$home/$module/target/test.classpath" -nt "$stamp.started" ]] || echo "$module"
+    done
+}
+
+# Prints the modules with failed classes, separated by commas.
+modules_of_failures() {
+    local failed="$home/target/test-reports/failed.properties" module
+    for module in $(modules_with_tests); do
+        ! grep -qsF "$module\\ " "$failed" || echo "$module"
+    done | paste -s -d , -
+}
+
+# Maven would leave the copy of a deleted resource on the class path.
+clear_removed_resources() {
+    local folder target
+    for folder in "$home"/{runtime,business-examples}/*/src/{main,test}/resources; do
+        target="${folder%/src/*}/target"
+        [[ -z "$(find "$folder" -type d -newer "$target/test.classpath" 2>/dev/null)" ]] || rm -rf "$target"/{classes,test-classes}
+    done
 }
 
 # Prints the modules of the classes that the patterns name, separated by commas. Prints nothing if one is not a plain name.
@@ -90,7 +141,7 @@ modules_of_patterns() {
 
 # Builds the tests without running them. --fail-at-end shows the compile errors of all independent modules.
 package_tests() {
-    mkdir -p "$home/target"
+    clear_removed_resources
     touch "$stamp.started"
     package "$@" -T1C --fail-at-end -DskipTests ${properties[@]+"${properties[@]}"}
 }
@@ -99,14 +150,17 @@ package_tests() {
 build_tests() {
     local named
     named="$(modules_of_patterns)"
+    # Without a failure, only the runner is needed to say so.
+    [[ "$scope" != failed ]] || { named="$(modules_of_failures)" && named="${named:-$runner}"; }
+    modules="${named//,/ }"
+    [[ -n "$modules" ]] || modules="$(modules_with_tests)"
     if [[ ${#maven_options[@]} -gt 0 ]]; then
         # The user's -pl may leave the runner out.
         package_tests '-P!checks' -pl "$runner"
         package_tests '-P!checks' "${maven_options[@]}"
-        modules="$(built_modules "$stamp.started")"
-        return
-    elif [[ "${KONTOR_BUILD:-}" == never ]] || { [[ -f "$jar" ]] && ! sources_changed_since "$stamp"; }; then
-        [[ -f "$home/$runner/target/test.classpath" ]] || refuse "the tests are not built; run this once without KONTOR_BUILD=never"
+        modules="$(modules_of_last_build)"
+    elif [[ "${KONTOR_BUILD:-}" == never ]] || { [[ -f "$jar" && -z "$(unbuilt_modules)" ]] && ! sources_changed_since "$stamp"; }; then
+        : # Nothing needs building.
     elif [[ -n "$named" ]]; then
         package_tests '-P!checks' -pl "$named,$runner" -am
     else
@@ -114,8 +168,8 @@ build_tests() {
         package_tests '-P!checks'
         mv "$stamp.started" "$stamp"
     fi
-    modules="${named//,/ }"
-    [[ -n "$modules" ]] || modules="$(built_modules)"
+    [[ -z "$(unbuilt_modules)" ]] ||
+        refuse "these modules have tests that are not built:$(unbuilt_modules). Unset KONTOR_BUILD, and check that pom.xml lists them."
 }
 
 # Narrows the run to the unit tests of the changed modules and their dependents.
@@ -128,14 +182,15 @@ select_quick() {
     done
     say "unit tests of:$selected"
     modules="$selected" scope=default
-    properties+=("-Dgroups=$(quick_tags "$changed")" -DskipITs -Dsurefire.failIfNoSpecifiedTests=false)
+    properties+=("-Dgroups=$(quick_tags "$changed")" -DskipITs)
+    [[ -n "$patterns" ]] || properties+=(-Dsurefire.failIfNoSpecifiedTests=false)
 }
 
 # A run of a whole group stops before the build if it lacks a tool. A narrower one may not need that tool.
 require_tools() {
     [[ "$scope" == integration || "$scope" == all ]] && [[ -z "$patterns" && ${#maven_options[@]} -eq 0 ]] || return 0
     local missing
-    missing="$(use_tools && missing_tools | paste -s -d ' ' -)"
+    missing="$(use_tools && missing_tools | sed /shellcheck/d | paste -s -d ' ' -)"
     [[ -z "$missing" ]] || refuse "the integration tests need tools that are not installed: $missing. Run ./kontor setup first."
 }
 
@@ -156,6 +211,7 @@ start_runner() {
 test_command() {
     local scope modules patterns="" properties=() maven_options=()
     parse_test_options "$@"
+    lock_checkout
     if [[ " $* " =~ \ -D(skipTests|maven\.test\.skip)(=true)?\  ]]; then
         package_tests '-P!checks' ${maven_options[@]+"${maven_options[@]}"}
         return
@@ -163,7 +219,8 @@ test_command() {
     require_tools
     build_tests
     [[ "$scope" != quick ]] || select_quick
-    if [[ "$scope" == default ]]; then forbid_tools; else use_tools; fi
+    # The plain command needs no writable cache folder.
+    if [[ "$scope" == default ]]; then tools_folder="$home/target/test-tools" forbid_tools; else use_tools; fi
     start_runner
 }
 
@@ -173,6 +230,7 @@ setup_command() { setup_tools "$@"; }
 lint_command() {
     local status=0 properties=()
     [[ $# -eq 0 ]] || refuse "./kontor lint takes no options, and was given: $*"
+    lock_checkout
     use_tools
     if command -v shellcheck >/dev/null; then
         (cd "$home" && shellcheck -x kontor .ci/run "$runner"/*.sh runtime/site/build) || status=1

@@ -174,7 +174,7 @@ class UniqueTest {
 
     @Test
     void noFailureLetsTwoEntitiesHaveTheSameValue() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var chance = new Random(seed);
         try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(200), Duration.ofSeconds(1))) {
             var writes = new AtomicInteger();

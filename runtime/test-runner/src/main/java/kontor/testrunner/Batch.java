@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The test classes of one module and group. They share a JVM, and so their servers and the compiled code. */
-record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String, String> properties) {
+record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String, String> properties, int slots) {
     String name() {
         return module.name() + " (" + group.label() + ")";
     }
 
     /** How many of its classes run at a time. */
     int width() {
-        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), tests.size());
+        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), Math.min(slots, tests.size()));
     }
 
     /** The arguments of {@code java} that run it, and that put its results into a folder. */

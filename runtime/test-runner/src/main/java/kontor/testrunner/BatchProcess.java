@@ -33,6 +33,7 @@ final class BatchProcess {
         this.folder = Files.createDirectories(folder);
         batch.tests().forEach(test -> unfinished.put(test.name(), test));
         Files.writeString(folder.resolve(TestJvm.RESULTS), "");
+        Files.deleteIfExists(folder.resolve("TEST-junit-jupiter.xml"));
         Files.writeString(folder.resolve("times"), "");
         process = new ProcessBuilder(command())
                 .directory(batch.module().folder().toFile())

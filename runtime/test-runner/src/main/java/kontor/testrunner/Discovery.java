@@ -3,13 +3,13 @@ package kontor.testrunner;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.platform.commons.JUnitException;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestIdentifier;
@@ -22,9 +22,6 @@ final class Discovery {
     private Discovery() {}
 
     static List<TestClass> of(BuiltModule module, Selection selection) throws IOException {
-        if (!Files.isDirectory(module.testClasses())) {
-            return List.of();
-        }
         var thread = Thread.currentThread();
         var previous = thread.getContextClassLoader();
         try (var loader = loaderOf(module)) {
@@ -34,12 +31,16 @@ final class Discovery {
                             .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(module.testClasses())))
                             .filters(selection.filters())
                             .configurationParameters(module.junitSettings())
+                            .configurationParameter("junit.platform.discovery.issue.failure.phase", "discovery")
                             .build());
             return plan.getRoots().stream()
                     .flatMap(engine -> plan.getChildren(engine).stream())
                     .map(test -> new TestClass(module.name(), className(test), tags(plan, test)))
                     .sorted(Comparator.comparing(TestClass::name))
                     .toList();
+        } catch (JUnitException e) {
+            throw new Refusal("JUnit cannot run all tests of " + module.name() + ". " + e.getMessage()
+                    + (e.getCause() == null ? "" : "\n" + e.getCause()));
         } finally {
             thread.setContextClassLoader(previous);
         }

@@ -4,12 +4,20 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Remembers each class that failed until it passes, with the properties that it ran with, such as a seed or the long sizes. */
+/** Remembers each class that failed or was interrupted until it passes, with the properties that it ran with, such as a seed or the long sizes. */
 final class FailedClasses {
+    /** The seed of the random tests that were not given one. */
+    static final String DEFAULT_SEED = "kontor.default-seed";
+
+    private static final Pattern AFFECTS_RESULT = Pattern.compile("kontor\\.(?!archive|version|patience|test\\.).*");
+
     private final Path file;
     private final Properties failed = new Properties();
 
@@ -28,27 +36,53 @@ final class FailedClasses {
         return failed.stringPropertyNames().stream().anyMatch(id -> id.startsWith(module + " "));
     }
 
-    Map<String, String> propertiesOf(TestClass test) {
-        return failed.getProperty(test.id(), "")
+    Map<String, String> propertiesOf(String id) {
+        return failed.getProperty(id, "")
                 .lines()
                 .map(line -> line.split("=", 2))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 
-    void failed(TestClass test, Map<String, String> properties) throws IOException {
-        failed.setProperty(
-                test.id(),
-                properties.entrySet().stream()
-                        .filter(entry -> entry.getKey().startsWith("kontor."))
-                        .map(entry -> entry.getKey() + "=" + entry.getValue())
-                        .collect(Collectors.joining("\n")));
+    List<String> ids() {
+        return failed.stringPropertyNames().stream().sorted().toList();
+    }
+
+    /** A run keeps the seed of an earlier failure, because a random test would probably pass with a new one. */
+    String defaultSeed() {
+        return ids().stream()
+                .flatMap(id -> Stream.ofNullable(propertiesOf(id).get(DEFAULT_SEED)))
+                .findFirst()
+                .orElseGet(() -> Long.toString(System.nanoTime()));
+    }
+
+    /** Counts these classes as failed until they pass, in case the run is interrupted. */
+    void planned(List<Batch> batches) throws IOException {
+        batches.forEach(batch ->
+                batch.tests().forEach(test -> failed.putIfAbsent(test.id(), asText(batch.properties()))));
         save();
+    }
+
+    void failed(TestClass test, Map<String, String> properties) throws IOException {
+        failed.setProperty(test.id(), asText(properties));
+        save();
+    }
+
+    void forget(List<String> ids) throws IOException {
+        ids.forEach(failed::remove);
+        save();
+    }
+
+    private static String asText(Map<String, String> properties) {
+        return properties.entrySet().stream()
+                .filter(entry -> AFFECTS_RESULT.matcher(entry.getKey()).matches())
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .collect(Collectors.joining("\n"));
     }
 
     /** A pass counts only for the whole class, and with the properties of the failure. */
     void passed(TestClass test, Map<String, String> properties) throws IOException {
         if (contains(test)
-                && properties.keySet().containsAll(propertiesOf(test).keySet())
+                && properties.entrySet().containsAll(propertiesOf(test.id()).entrySet())
                 && !new Selection(properties::get).splitsClasses()) {
             failed.remove(test.id());
             save();

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Decides which test classes a run has, and divides them into batches. */
 record Planner(Path root, Options options, FailedClasses failed) {
@@ -17,9 +18,10 @@ record Planner(Path root, Options options, FailedClasses failed) {
     /** Large batches come first in their group, so that the small ones fill the gaps at the end. */
     List<Batch> batches() throws IOException {
         var kinds = new LinkedHashMap<Kind, List<TestClass>>();
+        var seed = failed.defaultSeed();
         groups().forEach((test, group) -> {
             if (options.scope().includes(group) && (!repeatsFailures() || failed.contains(test))) {
-                kinds.computeIfAbsent(new Kind(test.module(), group, propertiesOf(test)), _ -> new ArrayList<>())
+                kinds.computeIfAbsent(new Kind(test.module(), group, propertiesOf(test, seed)), _ -> new ArrayList<>())
                         .add(test);
             }
         });
@@ -27,7 +29,7 @@ record Planner(Path root, Options options, FailedClasses failed) {
         for (var entry : kinds.entrySet()) {
             var kind = entry.getKey();
             var module = BuiltModule.read(root, kind.module(), kind.properties());
-            batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties()));
+            batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties(), options.slots()));
         }
         batches.sort(Comparator.comparing(Batch::group)
                 .thenComparingInt(batch -> -batch.tests().size()));
@@ -41,7 +43,22 @@ record Planner(Path root, Options options, FailedClasses failed) {
         if (options.selection().isEverything() && !repeatsFailures()) {
             rules.requireAllUsed(options.modules(), tests);
         }
+        if (options.selection().isEverything()) {
+            forgetRemoved(tests);
+        }
         return groups;
+    }
+
+    private void forgetRemoved(List<TestClass> tests) throws IOException {
+        var existing = tests.stream().map(TestClass::id).collect(Collectors.toSet());
+        var removed = failed.ids().stream()
+                .filter(id -> !existing.contains(id) && options.modules().contains(id.split(" ", 2)[0]))
+                .toList();
+        failed.forget(removed);
+        if (repeatsFailures() && !removed.isEmpty()) {
+            throw new Refusal("These classes had failed and no longer exist: " + String.join(", ", removed)
+                    + ". Run a renamed one by its new name, and repeat this command for the others.");
+        }
     }
 
     private List<TestClass> discover() throws IOException {
@@ -61,9 +78,10 @@ record Planner(Path root, Options options, FailedClasses failed) {
         return tests;
     }
 
-    private Map<String, String> propertiesOf(TestClass test) {
-        var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test) : Map.of());
+    private Map<String, String> propertiesOf(TestClass test, String seed) {
+        var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test.id()) : Map.of());
         properties.putAll(options.properties());
+        properties.putIfAbsent(FailedClasses.DEFAULT_SEED, seed);
         return properties;
     }
 

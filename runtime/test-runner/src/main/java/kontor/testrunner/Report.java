@@ -103,9 +103,11 @@ final class Report {
     private String classesByGroup() {
         var counts = classes.stream()
                 .collect(Collectors.groupingBy(ended -> ended.batch().group(), TreeMap::new, Collectors.counting()));
-        return counts.entrySet().stream()
-                .map(count -> count.getKey().label() + " " + count.getValue())
-                .collect(Collectors.joining(", "));
+        return counts.isEmpty()
+                ? "none"
+                : counts.entrySet().stream()
+                        .map(count -> count.getKey().label() + " " + count.getValue())
+                        .collect(Collectors.joining(", "));
     }
 
     private void printCosts() {

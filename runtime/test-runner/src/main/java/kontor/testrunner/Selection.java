@@ -1,10 +1,13 @@
 package kontor.testrunner;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.maven.surefire.api.testset.ResolvedTest;
 import org.apache.maven.surefire.api.testset.TestListResolver;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.Filter;
@@ -19,6 +22,7 @@ import org.junit.platform.launcher.TagFilter;
 final class Selection {
     private final TestListResolver names;
     private final List<Filter<?>> filters = new ArrayList<>();
+    private final Set<ResolvedTest> matchedMethods = new HashSet<>();
     private final boolean splitsClasses;
 
     Selection(Function<String, @Nullable String> properties) {
@@ -26,6 +30,8 @@ final class Selection {
                 key -> Optional.ofNullable(properties.apply(key)).filter(value -> !value.isBlank());
         names = new TestListResolver(Stream.of("test", "it.test")
                 .flatMap(key -> given.apply(key).stream())
+                // The report prints a method with its parameters.
+                .map(patterns -> patterns.replaceAll("(#\\w+)\\([^)]*\\)(\\[\\d+])?", "$1"))
                 .toList());
         given.apply("groups").ifPresent(tags -> filters.add(TagFilter.includeTags(tags.split(",", -1))));
         given.apply("excludedGroups").ifPresent(tags -> filters.add(TagFilter.excludeTags(tags.split(",", -1))));
@@ -52,11 +58,12 @@ final class Selection {
         return splitsClasses;
     }
 
-    /** The patterns that match none of these classes, which are probably misspelt. */
+    /** The patterns that have matched nothing in the discovery of these classes, and are probably misspelt. */
     List<String> unmatched(List<TestClass> tests) {
         return names.getIncludedPatterns().stream()
-                .filter(pattern ->
-                        tests.stream().noneMatch(test -> pattern.matchAsInclusive(fileOf(test.name()), null)))
+                .filter(pattern -> pattern.hasTestMethodPattern()
+                        ? !matchedMethods.contains(pattern)
+                        : tests.stream().noneMatch(test -> pattern.matchAsInclusive(fileOf(test.name()), null)))
                 .map(pattern -> pattern.toString().replace("**/", ""))
                 .toList();
     }
@@ -67,6 +74,9 @@ final class Selection {
         }
         // A nested class can be inherited from a contract, so the method's own class may not be the one that runs.
         var outermost = test.getUniqueId().getSegments().get(1).getValue();
+        names.getIncludedPatterns().stream()
+                .filter(pattern -> pattern.matchAsInclusive(fileOf(outermost), method.getMethodName()))
+                .forEach(matchedMethods::add);
         return names.shouldRun(fileOf(outermost), method.getMethodName());
     }
 

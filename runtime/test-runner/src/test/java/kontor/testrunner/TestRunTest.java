@@ -30,6 +30,7 @@ class TestRunTest {
         for (var module : List.of("one", "two")) {
             write(module + "/pom.xml", "<project/>");
             write(module + "/target/test.classpath", System.getProperty("java.class.path"));
+            Files.createDirectory(root.resolve(module + "/target/test-classes"));
         }
     }
 
@@ -68,6 +69,7 @@ class TestRunTest {
         assertThat(run("default", "-Dkontor.seed=42")).isEqualTo(1);
         assertThat(printed).contains("1 passed, 2 failed", "no server", "SeededTest.java:1", "test --failed");
 
+        assertThat(run("all", "-Dtest=SeededTest", "-Dkontor.seed=1")).isZero();
         compile("two", "FixtureTest", PASSES);
         assertThat(run("failed")).isEqualTo(1);
         assertThat(printed)
@@ -123,6 +125,33 @@ class TestRunTest {
         assertThat(printed).startsWith("No test matches GodTest");
         assertThat(run("integration", "-Dtest=GoodTest")).isEqualTo(2);
         assertThat(printed).startsWith("These options select no test");
+    }
+
+    @Test
+    void aTestThatJUnitWouldIgnoreAndAMisspeltMethodAreRefused() throws Exception {
+        compile("one", "GoodTest", PASSES);
+        assertThat(run("all", "-Dtest=GoodTest#passes(),GoodTest#typo")).isEqualTo(2);
+        assertThat(printed).startsWith("No test matches GoodTest#typo.");
+
+        compile("two", "HiddenTest", "@Test private void hidden() {}");
+        assertThat(run("default")).isEqualTo(2);
+        assertThat(printed).contains("hidden()", "must not be private");
+    }
+
+    @Test
+    void aRandomFailureIsRepeatedWithItsSeedAndItsRemovalIsReported() throws Exception {
+        compile("one", "RandomTest", "@Test void draws() { assert false : Long.getLong(\"kontor.default-seed\"); }");
+        assertThat(run("default")).isEqualTo(1);
+        var seed = printed.lines()
+                .filter(line -> line.matches(".*AssertionError: -?\\d+"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(run("failed")).isEqualTo(1);
+        assertThat(printed).contains(seed);
+
+        Files.delete(root.resolve("one/target/test-classes/sample/RandomTest.class"));
+        assertThat(run("failed")).isEqualTo(2);
+        assertThat(printed).contains("no longer exist: one sample.RandomTest");
     }
 
     private int run(String... arguments) throws IOException, InterruptedException {

@@ -36,7 +36,7 @@ final class LostDiskIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
     private final AtomicLong numbers = new AtomicLong();
     /** The signups that must be there, with the times of their acknowledgements. */

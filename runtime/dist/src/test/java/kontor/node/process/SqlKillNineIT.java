@@ -60,7 +60,7 @@ class SqlKillNineIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
     private volatile boolean answersPass = true;
     private Database books;

@@ -40,7 +40,7 @@ class StepsKillNineIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
     private Crm crm;
     private Sources books;

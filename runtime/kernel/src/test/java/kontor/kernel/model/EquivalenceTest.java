@@ -31,7 +31,7 @@ class EquivalenceTest {
 
     @Test
     void anyValueEqualsWhatTheStoreReturnsAndHasTheBytesThatWereCounted() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new SplittableRandom(seed);
         for (int i = 0; i < 2_000; i++) {
             var value = Json.of(any(random, 3));

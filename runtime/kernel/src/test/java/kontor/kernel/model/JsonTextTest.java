@@ -18,7 +18,7 @@ class JsonTextTest {
     private static final JsonNodeFactory NODES = new JsonNodeFactory(true);
     private static final String CHARACTERS = "ab/ \"\\\b\t\n\f\r\0\u001f\u007f\u00e4\u20ac\u2028\ud83c\udf89";
 
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
 
     @Test

@@ -22,7 +22,7 @@ class SecretsTest {
 
     @Test
     void aSecretIsStruckAsTextAsJsonFromAnAddressAndFromAHeader() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             var value = random.ints(16 + random.nextInt(30), 0, ALPHABET.length())

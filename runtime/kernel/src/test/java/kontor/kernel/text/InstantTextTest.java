@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class InstantTextTest {
     @Test
     void anyTimeIsWrittenAsTheJdkWritesIt() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             int unit = List.of(1, 1_000, 1_000_000, 1_000_000_000).get(i % 4);

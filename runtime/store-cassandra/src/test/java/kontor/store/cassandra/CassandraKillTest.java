@@ -31,7 +31,7 @@ final class CassandraKillTest {
     private static final int LINES = 400;
     private final CassandraServer server = CassandraServer.shared();
     private final AcknowledgedWrites expected = new AcknowledgedWrites();
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
 
     /** Each writer takes the shards from the one that was killed. */

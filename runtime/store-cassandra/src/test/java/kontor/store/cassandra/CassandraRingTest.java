@@ -133,7 +133,7 @@ final class CassandraRingTest {
     void anyNodeMayFail() throws Exception {
         var expected = new AcknowledgedWrites();
         var acknowledged = new AtomicInteger();
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         try (var store = CassandraStore.open(settings(ROLE, Tls.ON), List.of(THING), SHARDS, Meters.NONE)) {
             var writes = new RandomWriter(store, seed, line -> {
                 expected.acknowledged(line);

@@ -69,7 +69,7 @@ final class DiskFaultsTest {
 
     /** Returns a line for each trial: the call that has failed, its file and thread, and the outcome. */
     private List<String> sweep(String workload) throws Exception {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
         var output = folder.resolve("output");
         var builder = new ProcessBuilder(

@@ -217,7 +217,7 @@ final class ContinuousBackupTest {
     /** A write fails before or after it takes effect, which is also what a crash between any two of them leaves. */
     @Test
     void whicheverWritesToThePlaceFailTheBackupIsWholeAtEveryStep() throws Exception {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         LoggerFactory.getLogger(getClass()).info("seed {} (set -Dkontor.seed to repeat)", seed);
         var random = new Random(seed);
         var faults = new ArrayList<String>();

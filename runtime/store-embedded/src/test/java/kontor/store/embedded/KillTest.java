@@ -31,7 +31,7 @@ final class KillTest {
 
     @Test
     void acknowledgedWritesSurviveSigkill(@TempDir Path folder) throws Exception {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
         var random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {

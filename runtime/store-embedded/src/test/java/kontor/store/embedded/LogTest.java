@@ -23,6 +23,7 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.journal.PlainJournal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +40,7 @@ final class LogTest {
     private final Path folder;
     private final Path live;
     private final EmbeddedStore store;
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
     private volatile EntityState acknowledged = EntityState.NONE;
 
@@ -145,7 +146,8 @@ final class LogTest {
     }
 
     @RepeatedTest(5)
-    void anAlteredEntryStopsStartAndBackupUnlessTheLossIsAccepted() throws IOException {
+    void anAlteredEntryStopsStartAndBackupUnlessTheLossIsAccepted(RepetitionInfo repetition) throws IOException {
+        random.setSeed(seed + repetition.getCurrentRepetition());
         var copy = crashed();
         int place = random.nextInt(1, 10);
         int begin = alter(copy, place);

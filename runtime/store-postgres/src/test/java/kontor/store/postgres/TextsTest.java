@@ -20,7 +20,7 @@ final class TextsTest {
 
     @Test
     void escapedTextIsValidAndKeepsItsOrderAndItsParts() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             var a = some(random, 5);

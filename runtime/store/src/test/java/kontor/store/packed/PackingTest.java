@@ -20,7 +20,7 @@ final class PackingTest {
             List.of("", "0a", "F0", "7", "-", "ü", "🌍", "\ud83c", "\udf0d", "\0", "r1masj242s", "{\"kind\":\"done\"");
     private static final String TRACE = "00-01d75a7b31b9daa105d8d6e502096475-0cf391ee08c223c0-01";
 
-    private final long seed = Long.getLong("kontor.seed", System.nanoTime());
+    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
     private final Random random = new Random(seed);
     private final Deflation deflation = new Deflation();
 

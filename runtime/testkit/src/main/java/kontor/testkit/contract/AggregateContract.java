@@ -154,7 +154,7 @@ public interface AggregateContract extends StoreUnderTest {
     /** Compares random aggregates of random rows with a naive computation. */
     @Test
     default void anyFigureIsWhatAddingUpOneByOneComesTo() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var chance = new Random(seed);
         var random = new ThingsAndFilters(chance);
         var rows = new HashMap<String, EntityState>();

@@ -186,7 +186,7 @@ public interface MeaningContract extends StoreUnderTest {
     /** For random filters and rows, a search finds the nearest matching rows. */
     @Test
     default void anySearchFindsTheNearestOfThoseThatMatch() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var chance = new Random(seed);
         var random = new ThingsAndFilters(chance);
         var rows = new HashMap<String, Meant>();

@@ -204,7 +204,7 @@ public interface RowContract extends StoreUnderTest {
     /** For random filters, sorts and rows, the store agrees with the kernel's matching. */
     @Test
     default void anyQueryMeansWhatTheKernelSays() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new ThingsAndFilters(new Random(seed));
         var expected = new TreeMap<String, EntityState>();
         var writes = new ArrayList<CompletionStage<Void>>();

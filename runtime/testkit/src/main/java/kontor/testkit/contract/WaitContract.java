@@ -140,7 +140,7 @@ public interface WaitContract extends StoreUnderTest {
     /** The waits and the messages are those of two releases, between which a noun, fields and constants were renamed. */
     @Test
     default void anAddressNeverHidesAWaitFromAMessageThatEndsIt() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var parcels = new Parcels(new Random(seed));
         var messages =
                 IntStream.range(0, samples(150)).mapToObj(parcels::message).toList();

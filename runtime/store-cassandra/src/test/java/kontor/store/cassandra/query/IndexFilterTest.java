@@ -201,7 +201,7 @@ class IndexFilterTest {
     /** The index filter never omits a matching row, and is exact whenever it claims to be. */
     @Test
     void theIndexFilterFindsEveryMatchingRow() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         var operators = List.of(Operator.EQ, Operator.GT, Operator.GTE, Operator.LT, Operator.LTE);
         for (int i = 0; i < 20_000; i++) {

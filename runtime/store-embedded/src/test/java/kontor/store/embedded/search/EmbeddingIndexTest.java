@@ -149,7 +149,7 @@ final class EmbeddingIndexTest {
 
     @Test
     void aMatrixKeepsEachRowsVectorThroughPutsAndRemovals() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         var matrix = new VectorMatrix(3);
         Map<Long, float[]> expected = new HashMap<>();
@@ -210,7 +210,7 @@ final class EmbeddingIndexTest {
     /** Writes, refused writes and deletes continue during the first search, which loads the vectors, and during later ones. */
     @Test
     void searchesDuringWritesEndWithTheStoredVectors() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
+        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
         var random = new Random(seed);
         var states = new HashMap<String, EntityState>();
         var vectors = new HashMap<String, float[]>();
