@@ -1,7 +1,7 @@
 // The console: one page, routed by the part of the address after '#'.
 
 import { Fragment, h, render } from "./lib/preact.js";
-import { useEffect, useState } from "./lib/hooks.js";
+import { useLayoutEffect, useState } from "./lib/hooks.js";
 import { madeUp } from "./api.js";
 import { Caller, Gate, may } from "./access.js";
 import { Keys } from "./keys.js";
@@ -109,7 +109,8 @@ function Development() {
 
 function App() {
   const [place, setPlace] = useState(where());
-  useEffect(() => {
+  // An ordinary effect runs after the next frame, and would miss a link that is followed before it.
+  useLayoutEffect(() => {
     const moved = () => {
       setPlace(where());
       scrollTo(0, 0);

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "./lib/hooks.js";
+import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
 import { get, post, encode } from "./api.js";
 import { Failure, Json, Page, State, Table, Time, h, link, options, useLoad, usePages } from "./ui.js";
 import { Gap, eventColumns, eventRow, merge, useStream } from "./overview.js";
@@ -32,11 +32,12 @@ function Send({ open, onClose, first }) {
   const [raw, setRaw] = useState(null);
   const [state, setState] = useState({});
   const schema = data?.all[type];
-  useEffect(() => {
+  // These run before the browser takes more input, which a later effect would discard.
+  useLayoutEffect(() => {
     if (open && !box.current.open) box.current.showModal();
     if (!open && box.current.open) box.current.close();
   }, [open]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (schema) setValue(blank(schema, data.all));
     setState({});
     setRaw(null);

@@ -20,6 +20,8 @@ class ConsoleFlowTest {
             var row = page.locator("tr:has-text('debounce after a pause of 24h for each key')");
             assertThat(row).containsText(key + " 1");
             row.locator("a").click();
+            // The page of the rules has two such links, and stays until the browser has handled the new address.
+            Find.heading(page, "Runs").waitFor();
             page.locator("tbody a:text('Desk.digest')").click();
             assertThat(page.locator(".facts")).containsText("debounce for " + key);
         }
