@@ -10,11 +10,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the progress of a run and each failure as it happens, and at the end where the time went. */
 final class Report {
     private static final int SLOWEST = 20;
     private static final int FAILURE_LINES = 60;
+    private static final int SUMMARY_LINES = 5;
+    private static final int SUMMARY_FRAMES = 2;
+    private static final int SUMMARY_WIDTH = 160;
     private static final Duration SILENCE = Duration.ofMinutes(1);
 
     private record Ended(Batch batch, TestClass test, ClassResult result) {}
@@ -133,9 +137,23 @@ final class Report {
     }
 
     private void printFailure(String where, String failure, Path log) {
-        failures.add(where + ": " + failure.lines().findFirst().orElse(""));
+        failures.add(where + ": " + summaryOf(failure));
         failure.lines().limit(FAILURE_LINES).forEach(line -> out.println("    " + line));
         out.println("    The whole output is in " + log);
+    }
+
+    /** The test, the beginning of its error, and the first frames in Kontor's code. Many CI systems show only the end of a log. */
+    private static String summaryOf(String failure) {
+        var message = failure.lines()
+                .takeWhile(line -> !line.startsWith("\tat "))
+                .filter(line -> !line.isBlank())
+                .limit(SUMMARY_LINES);
+        var frames =
+                failure.lines().filter(line -> line.startsWith("\tat kontor.")).limit(SUMMARY_FRAMES);
+        return Stream.concat(message, frames)
+                .map(line -> line.substring(0, Math.min(line.length(), SUMMARY_WIDTH))
+                        .strip())
+                .collect(Collectors.joining("\n      "));
     }
 
     private void progress(String text) {

@@ -68,6 +68,7 @@ class TestRunTest {
 
         assertThat(run("default", "-Dkontor.seed=42")).isEqualTo(1);
         assertThat(printed).contains("1 passed, 2 failed", "no server", "SeededTest.java:1", "test --failed");
+        assertThat(printed.substring(printed.lastIndexOf("\nFailed\n"))).contains("java.lang.Error: no server");
 
         assertThat(run("all", "-Dtest=SeededTest", "-Dkontor.seed=1")).isZero();
         compile("two", "FixtureTest", PASSES);
