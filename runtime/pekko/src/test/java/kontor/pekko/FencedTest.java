@@ -53,7 +53,10 @@ class FencedTest {
 
     private static PekkoNode alone(LocalCluster cluster) {
         int port = FreePorts.one();
-        return cluster.start(port, port);
+        var node = cluster.start(port, port);
+        // A node that is ready has claimed every shard, so the second node takes them all from the first.
+        LocalCluster.awaitReady(node);
+        return node;
     }
 
     private static Thread client(PekkoNode node, String id, int i) {
