@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -20,8 +21,9 @@ final class BatchInput {
     private final RunHost host;
     private final JsonNode members;
     private @Nullable Roster roster;
+    private int size;
 
-    private BatchInput(Ticket ticket, Steps steps, RunHost host) {
+    BatchInput(Ticket ticket, Steps steps, RunHost host) {
         this.ticket = ticket;
         this.steps = steps;
         this.journal = steps.journal();
@@ -34,17 +36,16 @@ final class BatchInput {
     }
 
     /** Returns the run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
-    static Message load(Ticket ticket, Steps steps, RunHost host) {
-        return new BatchInput(ticket, steps, host).load();
-    }
-
-    private Message load() {
+    Message load() {
         var own = steps.message();
         var isLive = BatchSteps.canLineUpAgain(ticket) && host.hasStore();
         var lineup = Lineup.of(journal.recordedAt(journal.next()));
         if (hasLostData() || (isLive && hasLostMessage())) {
             lineup = lineup.next(ticket.interrupted() && !endsWithOpenStep());
             journal.restart();
+        }
+        if (lineup.again()) {
+            requireOwnRelease();
         }
         int start = journal.next();
         steps.read(StepKind.BATCH, "", Wire.tree(lineup), _ -> new Done(members));
@@ -63,7 +64,40 @@ final class BatchInput {
             journal.finish(new End.Stopped(
                     Code.PERSON_FORGOTTEN, "the persons of all messages in this batch were erased, so it ends here"));
         }
+        size = payloads.size();
         return own.as(own.type(), payloads);
+    }
+
+    /**
+     * Returns the end of an attempt. One that was refused for a person who was erased while it executed is repeated without that
+     * person's message, because the refusal would otherwise end the messages of all other persons too.
+     */
+    End unlessMemberWasErased(End end) {
+        var code = switch (end) {
+            case End.Threw threw -> threw.code();
+            case End.Stopped stopped -> stopped.code();
+            default -> "";
+        };
+        var hasLostMessage = (Code.PERSON_FORGOTTEN.is(code) || Code.WRITE_OF_FORGOTTEN.is(code))
+                && BatchSteps.canLineUpAgain(ticket)
+                && host.hasStore()
+                && Roster.read(members, host).present().size() < size;
+        return hasLostMessage
+                ? new End.Postponed(
+                        Code.UNREACHABLE.id(),
+                        "a person was erased, and the batch starts again without that message",
+                        Duration.ZERO)
+                : end;
+    }
+
+    // Steps from before a line-up are matched by their order, so other code could take one step for another.
+    private void requireOwnRelease() {
+        var hasWorked = ticket.steps().stream()
+                .anyMatch(step -> step.index() < journal.next() && step.outcome() != null && EarlierWork.counts(step));
+        if (hasWorked && steps.code().keptRuleOf(ticket.run()) != null) {
+            journal.differs(
+                    "the batch has lost a message, and only the code that made its earlier steps can tell which are done");
+        }
     }
 
     private boolean hasLostData() {

@@ -86,6 +86,7 @@ public final class KernelRun implements Run {
     private final ModelSteps models;
     private final QuerySteps queries;
     private final OwnSteps own;
+    private @Nullable BatchInput batch;
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.ticket = ticket;
@@ -131,7 +132,8 @@ public final class KernelRun implements Run {
             return "the rule no longer listens to " + message.type();
         }
         // Without a kept release there is no better code, and a missing value reads as null.
-        var verb = model.keptRuleOf(run) == null ? null : model.verb(message.type());
+        // The message of an erased person lacks values for any code.
+        var verb = model.keptRuleOf(run) == null || Roster.isForgotten(message) ? null : model.verb(message.type());
         var missing = verb == null ? List.<Misfits.Misfit>of() : Misfits.unreadable(verb.shape(), message.data());
         return missing.isEmpty()
                 ? null
@@ -140,7 +142,9 @@ public final class KernelRun implements Run {
     }
 
     private void body() {
-        steps.end(rule.answers(), () -> rule.body().run(input()));
+        AttemptBody body = () -> rule.body().run(input());
+        var end = body.ended(rule.answers(), host.provisions().secrets());
+        steps.journal().end(batch == null ? end : batch.unlessMemberWasErased(end));
     }
 
     private Message input() {
@@ -148,9 +152,22 @@ public final class KernelRun implements Run {
         if (!ForwardRule.readsData(ticket.run())) {
             return steps.message();
         }
-        return rule.flow().collect() instanceof FlowControl.Batch
-                ? BatchInput.load(ticket, steps, host)
-                : new FileSteps(host, steps).withWholeBody(steps.code().translate(steps.message()));
+        if (rule.flow().collect() instanceof FlowControl.Batch) {
+            batch = new BatchInput(ticket, steps, host);
+            return batch.load();
+        }
+        // After a compensation no step is replayed, so nothing else would notice that the other messages are left out.
+        if (BatchSteps.membersOf(ticket.steps()).size() > 1) {
+            var reason = "the run executes a batch, and the rule no longer takes batches";
+            steps.journal().differs(reason);
+            steps.journal()
+                    .finish(
+                            new RunHost.End.Stopped(
+                                    Code.REPLAY_DIFFERS,
+                                    reason
+                                            + ". Deploy the old code once more, or cancel its runs and send their messages again"));
+        }
+        return new FileSteps(host, steps).withWholeBody(steps.code().translate(steps.message()));
     }
 
     NounModel noun(String name) {

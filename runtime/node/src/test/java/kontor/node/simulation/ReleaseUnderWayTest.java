@@ -113,8 +113,59 @@ class ReleaseUnderWayTest {
         }
     }
 
+    @Test
+    void aCompensatedBatchIsRetriedForAllItsMessagesWhenItsRuleNoLongerTakesBatches() {
+        var steps = List.of(new Step(Kind.RESERVE, "reserve"), new Step(Kind.CALL, "call"));
+        var batching = release("batching", Collect.BATCH, steps);
+        try (partners;
+                var site = new Site(folder, new Club(Club.jars()), batching, partners, Chance.NONE, Witness.NONE)) {
+            partners.fail(1);
+            send(site, "ann", "one");
+            send(site, "bob", "other");
+            site.node().advance(Duration.ofMinutes(1));
+            site.deploy(release("single", Collect.NOTHING, steps));
+            partners.fail(0);
+
+            retry(site);
+
+            assertThat(partners.taken()).extracting(Taken::effect).containsExactly("one:call", "other:call");
+        }
+    }
+
+    @Test
+    void aBatchThatLosesAMessageDoesNotMistakeAStepOfOtherCodeForOneThatItHasDone() {
+        var kept = List.of(new Step(Kind.CALL, "kept"), new Step(Kind.SLEEP, "sleep"));
+        var all = Stream.concat(Stream.of(new Step(Kind.CALL, "removed")), kept.stream())
+                .toList();
+        var first = release("first", Collect.BATCH, all);
+        try (partners;
+                var site = new Site(folder, new Club(Club.jars()), first, partners, Chance.NONE, Witness.NONE)) {
+            partners.fail(0);
+            send(site, "ann", "stays");
+            send(site, "bob", "leaves");
+            send(site, "cyd", "third");
+            site.node().advance(Duration.ofMinutes(1));
+            site.deploy(release("shorter", Collect.BATCH, kept));
+
+            await(site.store().forget("Member", "bob"));
+            site.node().advance(Duration.ofHours(1));
+
+            assertThat(partners.taken().stream().distinct())
+                    .extracting(Taken::effect)
+                    .containsOnlyOnce("stays:removed", "stays:kept");
+            assertThat(Records.runs(site.store()))
+                    .filteredOn(run -> run.message().equals("stays"))
+                    .extracting(run -> run.state())
+                    .containsExactly(RunState.COMPLETED);
+        }
+    }
+
+    private static Release release(String id, Collect collect, List<Step> steps) {
+        return new Release(id, false, 1, List.of(new Script(script(collect).options(), steps), CALLS, CALLS, CALLS));
+    }
+
     private static void send(Site site, String member, String tag) {
-        new Clients(site).send(tag, "first", Json.of(new Job(member, "Name", "key", tag, "")));
+        new Clients(site).send(tag, "first", Json.of(new Job(member, History.surnameOf(member), "key", tag, "")));
         site.node().awaitIdle();
     }
 

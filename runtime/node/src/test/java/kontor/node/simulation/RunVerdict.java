@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -74,7 +75,7 @@ final class RunVerdict {
         steps.distinct()
                 .forEach(step -> labels(step).forEach(label -> {
                     int net = outcomes.times(work, label) - outcomes.timesUndone(work, label);
-                    if (net < 0 || net > (step.kind() == Step.Kind.RESERVE ? 1 : allowed(work, label))) {
+                    if (net < 0 || net > (step.kind() == Step.Kind.RESERVE ? 1 : allowed(work, step.kind(), label))) {
                         found.accept(EFFECTS_HAPPEN_ONCE.broken(work + " has had " + label + " " + net + " times"));
                     }
                 }));
@@ -82,13 +83,19 @@ final class RunVerdict {
 
     /**
      * The manual names two repetitions. The retry of a run that was compensated starts its body again, with the steps that have no undo.
-     * A batch that has lost a message makes a call that had no answer under a new key, since its list is another.
+     * A batch that has lost a message makes a call that had no answer under a new key, since its list is another, and sends a
+     * command that was refused again.
      */
-    private long allowed(Work work, String label) {
+    private long allowed(Work work, Step.Kind kind, String label) {
         var steps = outcomes.stepsFor(work);
         long starts = 1 + steps.stream().filter(StepKind.UNDONE::is).count();
         long lists = steps.stream().filter(StepKind.PAYLOADS::is).count();
-        return partners.leftUnanswered(Rules.effect(work.job().tag(), label)) ? Math.max(starts, lists) : starts;
+        var isRefusedCommand =
+                kind == Step.Kind.ASK && partners.refuses(work.job().tag());
+        return isRefusedCommand
+                        || partners.leftUnanswered(Rules.effect(work.job().tag(), label))
+                ? Math.max(starts, lists)
+                : starts;
     }
 
     private void completed(Work work) {
@@ -134,7 +141,7 @@ final class RunVerdict {
             return;
         }
         if (isErased(work)) {
-            if (!outcomes.isForgotten(work)) {
+            if (!outcomes.isForgotten(work) && !hasLostBranch(work)) {
                 found.accept(FORGETTING_COSTS_OTHERS_NOTHING.broken(work + " has ended for another person"));
             }
             return;
@@ -151,6 +158,14 @@ final class RunVerdict {
             // batch.
             batch.stream().filter(one -> !outcomes.isForgotten(one)).forEach(this::nothingReserved);
         }
+    }
+
+    /** A run whose branch has read an erased person cannot be replayed, and says so to the operator. */
+    private static boolean hasLostBranch(Work work) {
+        return work.endedWith(Code.FORGOTTEN_WITH_WORK_LEFT)
+                && work.steps().stream()
+                        .anyMatch(
+                                step -> StepKind.BRANCH.is(step) && step.hash().equals(Erasure.HASH));
     }
 
     private void nothingReserved(Work work) {

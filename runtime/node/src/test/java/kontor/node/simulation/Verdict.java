@@ -17,6 +17,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
 import kontor.node.simulation.Outcomes.Work;
 import kontor.node.simulation.Promise.Broken;
+import kontor.sdk.spi.Code;
 
 /** Finds the promises that a history has broken. */
 final class Verdict {
@@ -79,7 +80,10 @@ final class Verdict {
                 continue;
             }
             var before = last.put(List.of(work.rule(), label, turnOf(work)), work);
-            if (before != null && before.position() > work.position() && !mayFollow(work, before)) {
+            if (before != null
+                    && before.position() > work.position()
+                    && !mayFollow(work, before)
+                    && !mayBeReinstated(work, before)) {
                 found.add(ORDER_HOLDS.broken("the partner took " + label + " of " + work + " after that of " + before));
             }
         }
@@ -111,6 +115,19 @@ final class Verdict {
                 && newer.run().state() == RunState.COMPLETED
                 && !chronicle.wasRevived(newer.run().id());
         return chronicle.wasRevived(outcomes.executor(older).run().id()) && !givesWay;
+    }
+
+    // A debounced run executes after all if its successor is erased. While the successor slept, later runs were free to
+    // begin.
+    private boolean mayBeReinstated(Work older, Work newer) {
+        var script = outcomes.scriptOf(older);
+        return script.options().collect() == Options.Collect.DEBOUNCE
+                && script.options().turn() != Options.Turn.EXCLUSIVE
+                && script.steps().stream().anyMatch(step -> step.kind().suspends())
+                && outcomes.all().stream()
+                        .filter(one -> one.rule() == older.rule() && one.endedWith(Code.PERSON_FORGOTTEN))
+                        .anyMatch(one -> one.position() < newer.position()
+                                && !one.steps().isEmpty());
     }
 
     private void permits() {
