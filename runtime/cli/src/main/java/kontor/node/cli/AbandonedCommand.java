@@ -24,7 +24,10 @@ import picocli.CommandLine.Command;
 final class AbandonedCommand extends ListingCommand {
     @Override
     int run(NodeClient client) {
-        return list(client, ApiPath.of("abandoned"), "no restore has left anything to list");
+        return list(
+                client,
+                ApiPath.of("abandoned"),
+                "nothing to list: no external call or revocation is known after a restored time");
     }
 
     @Override
