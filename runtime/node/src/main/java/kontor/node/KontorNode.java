@@ -27,6 +27,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.node.ownership.StorageOwnership;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
 import kontor.node.restore.RevokedApiKeys;
@@ -63,12 +64,15 @@ public final class KontorNode implements AutoCloseable {
     private final StoredPause pause;
     private final NodePresence presence;
     private final NodeFiles files;
+    private final StorageOwnership ownership;
     private boolean closed;
 
     private KontorNode(NodeConfig config, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
         this.config = config;
         this.store = parts.store();
         this.files = parts.files();
+        this.ownership = parts.ownership();
+        ownership.claimNewKeys();
         this.presence = parts.presence();
         this.keys = config.cluster() == null ? parts.keys() : parts.keys().follow();
         this.vendors = parts.vendors();
@@ -134,7 +138,7 @@ public final class KontorNode implements AutoCloseable {
                     parts.files().watching(store, deployments.live()::get),
                     connectors(config, deployments, embedder, parts, signatures),
                     config.node(),
-                    cluster,
+                    parts.joining(cluster),
                     meters,
                     parts.pause(),
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
@@ -299,6 +303,7 @@ public final class KontorNode implements AutoCloseable {
         spans.close();
         presence.close();
         store.close();
+        ownership.close();
         LOG.info("stopped");
     }
 }

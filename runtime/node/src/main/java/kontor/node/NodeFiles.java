@@ -14,6 +14,7 @@ import kontor.kernel.file.ServedFiles;
 import kontor.kernel.model.Model;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
+import kontor.node.ownership.StorageOwnership;
 import kontor.pekko.PekkoNode;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.content.FileMirror;
@@ -48,9 +49,15 @@ final class NodeFiles implements AutoCloseable {
     private record Open(PersonalStore store, PlacedFiles files, FileSweep sweep, Duration grace) {}
 
     /** Touches no place, and no store: a store ships its backup as soon as it is open. */
-    NodeFiles(NodeConfig config, Supplier<String> address) {
-        this.settings = FilesSection.read(config, address).orElse(null);
-        this.backup = config.site().backup();
+    NodeFiles(NodeConfig config, Supplier<String> address, StorageOwnership ownership) {
+        this.settings = FilesSection.read(config, address)
+                .map(read -> new FileSettings(
+                        ownership.files(read.place()), read.spool(), read.maxBytes(), read.grace(), read.url()))
+                .orElse(null);
+        var target = config.site().backup();
+        this.backup = target == null
+                ? null
+                : new BackupTarget(ownership.backup(target.place()), target.retention(), target.spoolBytes());
         this.mirror = settings == null || backup == null || config.store().shared()
                 ? null
                 : new FileMirror(settings, new BackedUpFiles(backup.place()));

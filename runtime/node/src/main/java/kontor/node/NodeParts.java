@@ -5,20 +5,27 @@ import kontor.ingress.NodeMeters;
 import kontor.ingress.access.Keys;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.node.ownership.StorageOwnership;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
+import kontor.node.restore.Identity;
+import kontor.node.restore.StagingCalls;
 import kontor.node.restore.StoredPause;
 import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
+import kontor.pekko.ClusterSettings;
 import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
+import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The store of a node, and all that opens on it before the shards start. */
 record NodeParts(
         PersonalStore store,
+        StorageOwnership ownership,
         NodeLinks links,
         NodeFiles files,
         NodePresence presence,
@@ -34,14 +41,17 @@ record NodeParts(
             NodeConfig config, Candidate candidate, NodeMeters meters, boolean paused, Deque<Runnable> opened) {
         boolean inCluster = config.cluster() != null;
         var links = new NodeLinks(config);
-        var files = new NodeFiles(config, links::address);
-        var store = OpenStore.ofNode(config, meters, files);
+        var ownership = new StorageOwnership(config);
+        opened.push(ownership::close);
+        var files = new NodeFiles(config, links::address, ownership);
+        var store = OpenStore.ofNode(config, meters, files, ownership);
         opened.push(store::close);
-        awaitContact(config);
+        awaitContact(config, store);
         var presence = NodePresence.announce(store);
         opened.push(presence::close);
         var keys = JournalKeyRing.keysOfNode(config, store);
         new Timelines(store, keys::ring, config.data(), PekkoNode.CLOCK, LOG::warn).start();
+        ownership.claimStorage();
         var vendors = Vendors.open(config);
         opened.push(vendors::close);
         var deployments = new Deployments(
@@ -52,14 +62,27 @@ record NodeParts(
         opened.push(webhooks::close);
         var pause = StoredPause.ofNode(store, paused, inCluster);
         opened.push(pause::close);
-        return new NodeParts(store, links, files, presence, keys, vendors, deployments, webhooks, pause);
+        pause.limitCalls(StagingCalls.of(config, ownership.identity()));
+        return new NodeParts(store, ownership, links, files, presence, keys, vendors, deployments, webhooks, pause);
     }
 
-    private static void awaitContact(NodeConfig config) {
+    /** Returns the settings with which the node joins. Seeds may lead a copy to the nodes of its original, which must then refuse it. */
+    @Nullable
+    ClusterSettings joining(@Nullable ClusterSettings cluster) {
+        var owner = ownership.identity().owner();
+        return cluster == null || cluster.roster() != null || owner.equals(Identity.FIRST.owner())
+                ? cluster
+                : cluster.withStore(cluster.store() + "/" + owner);
+    }
+
+    private static void awaitContact(NodeConfig config, JournalStore store) {
         var cluster = config.cluster();
         if (cluster != null) {
             config.store().roster().ifPresent(roster -> {
                 try (roster) {
+                    // A clone lists the nodes of its original until their leases expire, but gets no sign from them.
+                    NodePresence.awaitSignOfOther(
+                            store, () -> roster.entries().stream().anyMatch(entry -> !entry.expired()));
                     ListedNodes.awaitContact(roster, cluster.get());
                 }
             });

@@ -5,6 +5,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.node.ownership.StorageOwnership;
 import kontor.store.cut.WatchedWrites;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
@@ -28,30 +29,31 @@ public final class OpenStore {
     }
 
     /** Opens the store of a node without nouns, with its persons' keys, which are mirrored if it has a backup. */
-    static PersonalStore ofNode(NodeConfig config, Meters meters, NodeFiles files) {
+    static PersonalStore ofNode(NodeConfig config, Meters meters, NodeFiles files, StorageOwnership ownership) {
         var site = config.site();
         if (site.backup() == null) {
-            return PersonalStore.ofNode(
-                    WatchedWrites.ofNode(unmarked(withoutNouns(config, meters))), config.personalKeys());
+            return PersonalStore.ofNode(identified(withoutNouns(config, meters), ownership), ownership.keys());
         }
-        var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
+        var mirror = new KeyMirror(
+                config.personalKeys(), ownership.backup(site.backup().place()));
         Runnable flush = () -> {
             files.flush();
             mirror.flush();
         };
         var rows = config.store().open(site.beforeShipping(flush), List.of(), meters);
-        var store = PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(rows)), config.personalKeys(), mirror);
+        var store = PersonalStore.ofNode(identified(rows, ownership), ownership.keys(), mirror);
         if (config.cluster() != null) {
             mirror.keepUp();
         }
         return store;
     }
 
-    // Before the encryption starts, which would miss the keys of a half-filled store.
-    private static JournalStore unmarked(JournalStore store) {
+    // Before the encryption starts, which would miss the keys of a half-filled store, and may destroy keys.
+    private static JournalStore identified(JournalStore store, StorageOwnership ownership) {
         try {
             NodePresence.requireUnmarked(store);
-            return store;
+            ownership.identify(store);
+            return WatchedWrites.ofNode(store);
         } catch (RuntimeException e) {
             store.close();
             throw e;

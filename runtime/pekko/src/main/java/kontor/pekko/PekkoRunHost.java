@@ -328,6 +328,10 @@ final class PekkoRunHost implements RunHost {
                     "there is no connector '" + name + "'; known are "
                             + String.join(", ", node.connectors().keySet()));
         }
+        var refusal = node.pause().refusalOfCall(name, operation);
+        if (refusal != null) {
+            throw new KontorException(Code.CALL_IN_STAGING, refusal);
+        }
         awaitDurable();
         var call = runs.registerCall(execution.run);
         // The attempt may have ended before its call was registered.
@@ -344,6 +348,10 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public OwnCode.Ending execute(OwnCode code) {
+        var refusal = node.pause().refusalOfCall(code.kind() == StepKind.STEP ? "step" : "sql", code.name());
+        if (refusal != null) {
+            return new OwnCode.Ending.Faulty(Code.CALL_IN_STAGING.id(), refusal);
+        }
         awaitDurable();
         var body = new BodyThread(code, runs.registerCall(execution.run));
         execution.body = body;

@@ -4,6 +4,7 @@ import kontor.kernel.port.Meters;
 import kontor.node.JournalKeyRing;
 import kontor.node.OpenStore;
 import kontor.node.cli.terminal.Text;
+import kontor.node.restore.Identity;
 import kontor.node.restore.Timelines;
 import kontor.pekko.PekkoNode;
 import picocli.CommandLine.Command;
@@ -39,6 +40,7 @@ final class AfterRestoreCommand extends BaseCommand {
                             PekkoNode.CLOCK,
                             line -> out().println(Text.plain(line)))
                     .declareRestore();
+            Identity.succeed(store);
         }
         return ExitCode.OK;
     }

@@ -12,6 +12,7 @@ import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.CarriedFiles;
 import kontor.node.move.NodePresence;
+import kontor.node.ownership.Declarations;
 import kontor.node.restore.Timelines;
 import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
@@ -34,6 +35,7 @@ record ArchiveBackup(NodeConfig config, Place place, PrintWriter err) {
             // The archive of a half-filled or abandoned store would be the newest, and in time replace all good ones.
             NodePresence.requireUnmarked(store);
             NodePresence.requireNoOlderNode(store, Code.NO_CONSISTENT_CUT, progress::done);
+            new Declarations(config, store, progress::done).requireDestination(place);
             var files = new CarriedFiles(store, config.personalKeys(), spool());
             var copies = new BackedUpFiles(place);
             Runnable beside = () -> {

@@ -46,6 +46,7 @@ public final class Commands {
                 new BackupCommand(),
                 new RestoreCommand(),
                 new AfterRestoreCommand(),
+                new UseAsCommand(),
                 new AbandonedCommand(),
                 new ResumeCommand(),
                 new MoveCommand(),

@@ -29,6 +29,11 @@ public interface NodePause {
     /** Returns the state as this node knows it, without blocking. */
     State state();
 
+    /** Returns why a call of a connector is switched off, as on a staging system; null if it may be made. */
+    default @Nullable String refusalOfCall(String connector, String operation) {
+        return null;
+    }
+
     /** Ends the pause durably, if there is one. Blocks. */
     State resume(@Nullable String by);
 

@@ -15,6 +15,8 @@ import kontor.node.JournalKeyRing;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.Mark.State;
+import kontor.node.restore.Copies;
+import kontor.node.restore.Identity;
 import kontor.node.restore.Timelines;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -330,9 +332,21 @@ public final class Move {
 
     // A move is no restore, but it must not hide one that the source's next start would have noticed.
     private void carryRestore() {
+        carryIdentity();
         var evidence = timelines(from, source).unnoticedRestore();
         if (evidence != null) {
             timelines(to, target).declareRestore(evidence);
+        }
+    }
+
+    // The target is in another database on purpose. It is a copy only if the source was one.
+    private void carryIdentity() {
+        var identity = Identity.find(source.plain()).orElse(null);
+        var evidence = new Copies(source, from.data(), listener::say).evidence();
+        if (identity != null && evidence != null) {
+            new Copies(target, to.data(), listener::say).recognize(identity, "it was moved from a copy: " + evidence);
+        } else if (identity != null) {
+            Identity.change(target.plain(), moved -> moved.in(target.databaseIds()));
         }
     }
 

@@ -115,6 +115,17 @@ public final class NodePresence implements AutoCloseable {
                 .orElse("");
     }
 
+    /** Watches a store for some seconds if it was used lately, and returns whether a node is writing to it. */
+    public static boolean isInUse(JournalStore store) {
+        return store.shared() && !staysAt(sign(store.plain()), store.plain());
+    }
+
+    /** Waits until another node writes to this very store, or no other node {@code isExpected}. Call it before {@link #announce}. */
+    public static void awaitSignOfOther(JournalStore store, BooleanSupplier isExpected) {
+        var sign = sign(store.plain());
+        var _ = holdsFor(QUIET, () -> isExpected.getAsBoolean() && sign.equals(sign(store.plain())));
+    }
+
     /** Watches a store for some seconds, and returns whether its sign has stayed this one. */
     static boolean staysAt(String sign, PlainJournal journal) {
         long age =

@@ -33,6 +33,7 @@ public final class AfterRestore {
         var wasPaused = pause.state().paused();
         pause.pause(Cause.RESTORE);
         Timelines.begin(restored, now);
+        Identity.succeed(restored);
         var writer = new AbandonedList(restored).new Writer();
         var summary = new Summary(now, restoredTo);
         Consumer<Row> found = row -> {

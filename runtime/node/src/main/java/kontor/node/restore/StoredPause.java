@@ -30,6 +30,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private final InstantSource clock;
     private volatile State state = State.NEVER;
     private volatile @Nullable Thread follower;
+    private volatile StagingCalls calls = StagingCalls.UNLIMITED;
     private long number;
 
     /** Reads the pause. Blocks. */
@@ -60,6 +61,16 @@ public final class StoredPause implements NodePause, AutoCloseable {
     @Override
     public State state() {
         return state;
+    }
+
+    /** Switches external calls off. Call it before the shards start. */
+    public void limitCalls(StagingCalls limits) {
+        calls = limits;
+    }
+
+    @Override
+    public @Nullable String refusalOfCall(String connector, String operation) {
+        return calls.refusalOf(connector, operation);
     }
 
     /** Pauses the store. Blocks. */

@@ -101,6 +101,26 @@ public final class Timelines {
         return evidence(last(store.plain()));
     }
 
+    /** Returns how the store shows to be a snapshot or a copied folder, or null. A store that has merely lost writes is no copy. */
+    @Nullable
+    String evidenceOfCopy() {
+        var last = last(store.plain());
+        if (last == null) {
+            return null;
+        }
+        var copiedAt = await(store.copiedAt());
+        if (!copiedAt.equals(last.copiedAt())) {
+            return "it is a snapshot of " + copiedAt;
+        }
+        return isInAnotherFolder(last) ? "its data folder is not the one that was started at " + last.at() : null;
+    }
+
+    private boolean isInAnotherFolder(Start last) {
+        return !store.shared()
+                && !last.witnesses().isEmpty()
+                && !last.witnesses().contains(witness.identity());
+    }
+
     /** Records that a store was filled from another after so many earlier moves, unless that is recorded. Its next start notices no restore. */
     public static void recordMove(JournalStore store, int earlier, Instant now) {
         var last = last(store.plain());
@@ -130,9 +150,7 @@ public final class Timelines {
         if (seen != null && seen.isLostIn(last)) {
             return "since it does not know the start at " + seen.at();
         }
-        return !store.shared()
-                        && !last.witnesses().isEmpty()
-                        && !last.witnesses().contains(witness.identity())
+        return isInAnotherFolder(last)
                 ? "or moved, since its folder is a copy of the one that was started at " + last.at()
                 : null;
     }

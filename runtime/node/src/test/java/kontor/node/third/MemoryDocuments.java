@@ -13,7 +13,7 @@ import kontor.store.spi.Documents;
 import org.jspecify.annotations.Nullable;
 
 /** Documents in maps. */
-final class MemoryDocuments implements Documents {
+public final class MemoryDocuments implements Documents {
     private final Map<Map.Entry<Table, String>, NavigableMap<Long, Entry>> partitions = new HashMap<>();
     private final NavigableMap<String, Long> highest = new TreeMap<>();
 

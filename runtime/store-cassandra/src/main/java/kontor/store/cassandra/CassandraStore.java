@@ -1,8 +1,12 @@
 package kontor.store.cassandra;
 
+import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -193,6 +197,18 @@ public final class CassandraStore extends NodeStore {
                 Code.BACKUP_FAILED,
                 "a cluster's store is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH, or use"
                         + " `nodetool snapshot`, see docs/backup.md#cassandra");
+    }
+
+    // Servers are replaced one at a time, and a snapshot that is loaded into other servers has none of their ids.
+    @Override
+    public List<String> databaseIds() {
+        var keyspace = session.getKeyspace().map(CqlIdentifier::asInternal).orElse("");
+        return session.getMetadata().getNodes().values().stream()
+                .map(Node::getHostId)
+                .filter(Objects::nonNull)
+                .map(host -> host + "/" + keyspace)
+                .sorted()
+                .toList();
     }
 
     @Override

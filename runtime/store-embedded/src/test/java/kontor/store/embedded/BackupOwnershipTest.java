@@ -61,11 +61,24 @@ final class BackupOwnershipTest {
     }
 
     @Test
-    void aMovedFolderContinuesAndTheOneLeftBehindIsRefusedUntilItIsDeclaredARestore() {
-        try (var store = site.open(copy(data, site.newFolder()))) {
+    void aRenamedFolderContinuesItsBackup() throws IOException {
+        try (var store = site.open(Files.move(data, data.resolveSibling("renamed")))) {
             addThings(store, "b");
         }
+
         assertThat(site.items(".base")).hasSize(1);
+        assertThat(site.thingsAt(null)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aCopyOfAStoppedFolderAndThenTheOneLeftBehindAreRefusedUntilTheyAreDeclaredARestore() {
+        var copied = copy(data, site.newFolder());
+        assertRefused(copied, "was last written from another copy");
+
+        new EmbeddedBackup().declareRestore(copied);
+        try (var store = site.open(copied)) {
+            addThings(store, "b");
+        }
 
         assertRefused(data, "was last written from another copy");
         assertThat(site.thingsAt(null)).containsExactly("a", "b");

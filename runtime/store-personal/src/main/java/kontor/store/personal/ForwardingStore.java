@@ -118,6 +118,11 @@ abstract class ForwardingStore implements JournalStore {
     }
 
     @Override
+    public List<String> databaseIds() {
+        return inner.databaseIds();
+    }
+
+    @Override
     public CompletionStage<String> copiedAt() {
         return inner.copiedAt();
     }

@@ -219,6 +219,8 @@ final class KeyCache implements AutoCloseable {
 
     /** Destroys a person's key and the keys of their messages. When this returns, no node uses them. */
     void forget(String name) {
+        // Before the record, which would hide a person whose key then stays.
+        settings.requireOwner().run();
         recordForgotten(name);
         destroy(name);
         finishDestroying();

@@ -21,6 +21,8 @@ import kontor.store.spi.KeyStorage;
 
 /** Keeps each key, tombstone and link as a file, in a folder that the nodes of a cluster may share. */
 final class KeyFolder implements KeyStorage {
+    private static final String OWNER = "owner.json";
+
     private final Path folder;
     private final Path root;
     private final Consumer<KeyFile> creating;
@@ -83,6 +85,17 @@ final class KeyFolder implements KeyStorage {
     @Override
     public void replaceRoot(byte[] content) {
         change(() -> DurableFiles.replace(root, content));
+    }
+
+    @Override
+    public Optional<byte[]> owner() {
+        return read(folder.resolve(OWNER));
+    }
+
+    @Override
+    public void replaceOwner(byte[] owner) {
+        requirePresent();
+        change(() -> DurableFiles.replace(folder.resolve(OWNER), owner));
     }
 
     // An unmounted folder looks empty: it must not be filled with new keys, nor say that a person has no links.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * are destroyed. All calls block.
  */
 final class PersonalRegistry {
-    private static final String ACTOR = "personal";
+    static final String ACTOR = "personal";
     private static final String FOLDER = "folder";
     private static final String FIELDS = "fields";
     private static final String FORGOTTEN = "forgotten";

@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param keys the key folder; null if none is configured
  * @param masterKeys the secrets that may have encrypted the keys; the first is the one to use from now on
  * @param database the database that has the keys if there is no folder; null if none is configured
+ * @param requireOwner throws unless the store may destroy or replace keys in that folder or database
  */
-public record PersonalSettings(@Nullable Path keys, List<String> masterKeys, KeyStorage.@Nullable Configured database) {
+public record PersonalSettings(
+        @Nullable Path keys, List<String> masterKeys, KeyStorage.@Nullable Configured database, Runnable requireOwner) {
+    private static final Runnable UNGUARDED = () -> {};
+
     /** No folder, no database, and no master key. */
     public static final PersonalSettings NONE = new PersonalSettings(null, List.of());
 
@@ -23,6 +27,11 @@ public record PersonalSettings(@Nullable Path keys, List<String> masterKeys, Key
     public static final String UNPROTECTED =
             "the database has the persons' keys without a master key, so anyone who can read it or"
                     + " one of its backups can read the personal data";
+
+    /** Creates settings for keys that no other store uses. */
+    public PersonalSettings(@Nullable Path keys, List<String> masterKeys, KeyStorage.@Nullable Configured database) {
+        this(keys, masterKeys, database, UNGUARDED);
+    }
 
     /** Creates settings without a database. */
     public PersonalSettings(@Nullable Path keys, List<String> masterKeys) {
@@ -41,7 +50,15 @@ public record PersonalSettings(@Nullable Path keys, List<String> masterKeys, Key
 
     /** Returns the folder or the database, if one is configured. */
     public Optional<KeyStorage.Configured> storage() {
-        return Optional.ofNullable(keys == null ? database : new KeyFolder.At(keys));
+        var configured = Optional.ofNullable(keys == null ? database : new KeyFolder.At(keys));
+        return requireOwner.equals(UNGUARDED)
+                ? configured
+                : configured.map(storage -> new GuardedKeys.In(storage, requireOwner));
+    }
+
+    /** Returns these settings with another {@link #requireOwner}. */
+    public PersonalSettings guardedBy(Runnable guard) {
+        return new PersonalSettings(keys, masterKeys, database, guard);
     }
 
     KeyStorage.Configured requireStorage() {

@@ -87,6 +87,11 @@ public final class PersonalStore extends ForwardingStore {
         }
     }
 
+    /** Whether a store, which is not wrapped, has ever had personal data. Blocks. */
+    public static boolean hasKeys(JournalStore store) {
+        return await(store.plain().highest(PersonalRegistry.ACTOR)) > 0;
+    }
+
     /** Opens the keys and says where they are, or returns null if the store has no personal data. Refused with KON-3603 or KON-3608. */
     public @Nullable String keyAddress() {
         return encryption.seals() == null ? null : encryption.keys().stored().address();

@@ -31,6 +31,9 @@ final class PostgresKeys implements KeyStorage {
                 SELECT FROM (SELECT given UNION ALL SELECT message FROM {schema}.person_keys_links WHERE person = given) owned(name)
                 WHERE NOT EXISTS (SELECT FROM {schema}.person_keys k WHERE k.name = owned.name AND k.key IS NULL))""";
 
+    /** The row that names the owner. No key has this name, and no {@link #list} includes it. */
+    private static final String OWNER = "owner";
+
     private final In place;
     private final Database database;
     private final Consumer<KeyFile> creating;
@@ -145,6 +148,19 @@ final class PostgresKeys implements KeyStorage {
     @Override
     public void replaceRoot(byte[] root) {
         change("UPDATE {schema}.person_keys_root SET root = ?", (Object) root);
+    }
+
+    @Override
+    public Optional<byte[]> owner() {
+        return find(OWNER);
+    }
+
+    @Override
+    public void replaceOwner(byte[] owner) {
+        change(
+                "INSERT INTO {schema}.person_keys VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET key = excluded.key",
+                OWNER,
+                owner);
     }
 
     @Override

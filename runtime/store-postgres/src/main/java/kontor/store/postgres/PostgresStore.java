@@ -100,6 +100,11 @@ final class PostgresStore extends NodeStore {
     }
 
     @Override
+    public List<String> databaseIds() {
+        return List.of(reads.database().read(DatabaseId::of));
+    }
+
+    @Override
     public Store forPeople() {
         return forPeople;
     }

@@ -63,6 +63,14 @@ public interface JournalStore extends Store, AutoCloseable {
         return CompletableFuture.completedStage("");
     }
 
+    /**
+     * Returns ids of the database that holds this store, none of which a dump or a logical replica has. A standby keeps at least one of
+     * them. Empty for a store in a data folder. Blocks.
+     */
+    default List<String> databaseIds() {
+        return List.of();
+    }
+
     /** Returns the nouns that have tables, whichever nouns the store was opened with. */
     default CompletionStage<List<String>> storedNouns() {
         return CompletableFuture.failedStage(unable("list its tables"));

@@ -60,6 +60,14 @@ public interface KeyStorage extends AutoCloseable {
     /** Returns everything of the keys whose names begin with one of {@link KeyFile#SLICES}. */
     Set<KeyFile> list(String slice);
 
+    /** Returns the record of the store that owns these keys, if there is one. It is no key, and is not copied with them. */
+    default Optional<byte[]> owner() {
+        return Optional.empty();
+    }
+
+    /** Replaces the record of the owner. The storage has a {@link #root}. */
+    default void replaceOwner(byte[] owner) {}
+
     @Override
     default void close() {}
 }

@@ -110,9 +110,8 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Replaces the data of this server, which does not run, and starts it as the synchronous standby of another. */
     public void follow(PostgresServer primary) throws IOException, SQLException {
-        var source = "postgres://" + USER + ":" + password + "@127.0.0.1:" + primary.port;
         ServerPrograms.run(folder, words("rm -rf data"));
-        ServerPrograms.run(folder, words("pg_basebackup -D data -R -c fast --no-sync -d " + source));
+        ServerPrograms.run(folder, words("pg_basebackup -D data -R -c fast --no-sync -d " + primary.address()));
         start();
         primary.requireStandbys("*");
         primary.await("the standby did not catch up", "SELECT sync_state = 'sync' FROM pg_stat_replication");
@@ -122,6 +121,35 @@ public final class PostgresServer implements AutoCloseable {
     public void promote() throws IOException, SQLException {
         requireStandbys("");
         await("the standby was not promoted", "SELECT pg_promote()");
+    }
+
+    /** Copies a database with {@code pg_dump} into a new database of this or another server, and returns its name. */
+    public String dump(String database, PostgresServer target) throws IOException, SQLException {
+        var copy = target.newDatabase();
+        var file = "dump-" + UUID.randomUUID();
+        ServerPrograms.run(folder, words("pg_dump -Fc --no-sync -f " + file + " -d " + address() + "/" + database));
+        ServerPrograms.run(folder, words("pg_restore -e -d " + target.address() + "/" + copy + " " + file));
+        return copy;
+    }
+
+    /** Returns a server that does not run yet, with this one's data as they are now: a disk snapshot, or a standby that lags. */
+    public PostgresServer snapshot() throws IOException {
+        var copy = new PostgresServer(password);
+        copy.databases.set(databases.get());
+        ServerPrograms.run(copy.folder, words("pg_basebackup -D data -c fast --no-sync -d " + address()));
+        return copy;
+    }
+
+    /** Crashes this server, and lets a {@link #snapshot} take its address. All later commits are lost. */
+    public void failOverTo(PostgresServer snapshot) throws IOException {
+        kill();
+        ServerPrograms.run(folder, words("rm -rf data"));
+        ServerPrograms.run(folder, List.of("cp", "-a", snapshot.data().toString(), "data"));
+        start();
+    }
+
+    private String address() {
+        return "postgres://" + USER + ":" + password + "@127.0.0.1:" + port;
     }
 
     private void requireStandbys(String names) throws SQLException {

@@ -14,6 +14,7 @@ import kontor.node.cli.terminal.Progress;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
 import kontor.node.move.NodePresence;
+import kontor.node.ownership.Declarations;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.node.restore.StoredPause;
@@ -53,6 +54,7 @@ final class StoreChecks {
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             checks.addAll(pause(store));
+            checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             return checks;
         } catch (KontorException e) {
             return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
@@ -66,7 +68,7 @@ final class StoreChecks {
         if (!state.paused()) {
             return List.of();
         }
-        var cause = state.cause() == NodePause.Cause.RESTORE ? "a restore" : "./kontor run --paused";
+        var cause = state.cause() == NodePause.Cause.RESTORE ? "a restore or a copy" : "./kontor run --paused";
         return List.of(Diagnosis.note(
                 "pause",
                 "paused by " + cause + " at " + state.since() + ": no rule, schedule or delivery runs",

@@ -92,6 +92,15 @@ public record EmbeddedBackup() implements ContinuousBackup {
         }
     }
 
+    @Override
+    public void withdrawRestore(Path folder) {
+        try {
+            SpoolFolder.in(folder).withdrawRestore();
+        } catch (IOException e) {
+            throw unwritable(folder, e);
+        }
+    }
+
     static KontorException unwritable(Path path, Exception cause) {
         return new KontorException(
                 Code.FOLDER_UNUSABLE,

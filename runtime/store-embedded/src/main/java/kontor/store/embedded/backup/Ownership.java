@@ -1,7 +1,6 @@
 package kontor.store.embedded.backup;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -9,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +54,7 @@ final class Ownership {
                     recorder.mark().session(),
                     recorder.folder.identity());
             if (last != null) {
-                requireRight(last, writer, continues || isRestored);
+                requireRight(last, writer, isRestored);
             }
             var head = last != null && continues
                     ? new Head(last.timeline(), writer, last.end(), last.retained(), now(), false)
@@ -64,15 +62,13 @@ final class Ownership {
             if (catalog.claim(head)) {
                 claimed = writer.number();
                 catalog.put(head);
-                if (Files.deleteIfExists(recorder.folder.restored())) {
-                    PrivateFiles.syncName(recorder.folder.restored());
-                }
+                recorder.folder.withdrawRestore();
                 return head;
             }
         }
     }
 
-    private void requireRight(Head last, Head.Writer writer, boolean isHeir) throws InterruptedException {
+    private void requireRight(Head last, Head.Writer writer, boolean isRestored) throws InterruptedException {
         if (!last.timeline().store().equals(recorder.mark().store())) {
             throw refused("holds the backup of another store. To continue that store, run ./kontor restore --from "
                     + catalog.place().address()
@@ -90,10 +86,11 @@ final class Ownership {
             throw refused("is being written by another node with a copy of this store. Stop that node first, or name"
                     + " another backup destination for this one");
         }
-        if (!isHeir) {
+        // A folder that was copied to another disk cannot be told from a copy whose original is merely stopped.
+        if (!isRestored) {
             throw refused("was last written from another copy of this store, at " + Micros.instant(last.written())
                     + ", and may hold changes that this one lacks. If this copy replaces that one, run ./kontor"
-                    + " after-restore; otherwise name another backup destination");
+                    + " use-as production; otherwise name another backup destination");
         }
     }
 

@@ -59,6 +59,12 @@ record SpoolFolder(Path path) {
         PrivateFiles.syncName(path);
     }
 
+    void withdrawRestore() throws IOException {
+        if (Files.deleteIfExists(restored())) {
+            PrivateFiles.syncName(restored());
+        }
+    }
+
     /** The file in which a node leaves the backup's current failure for {@code doctor}. */
     Path trouble() {
         return path.resolve("trouble");

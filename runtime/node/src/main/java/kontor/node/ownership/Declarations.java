@@ -1,0 +1,173 @@
+package kontor.node.ownership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import kontor.kernel.message.Ids;
+import kontor.node.config.NodeConfig;
+import kontor.node.move.Move;
+import kontor.node.move.NodePresence;
+import kontor.node.ownership.Claim.Standing;
+import kontor.node.restore.Copies;
+import kontor.node.restore.Identity;
+import kontor.node.restore.Identity.Role;
+import kontor.node.restore.Timelines;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
+import kontor.store.place.Place;
+import kontor.store.place.Places;
+import kontor.store.spi.Diagnosis;
+
+/**
+ * What commands do with the ownership of a store. All calls block.
+ *
+ * @param store the store beneath the encryption
+ * @param say receives lines for the operator
+ */
+public record Declarations(NodeConfig config, JournalStore store, Consumer<String> say) {
+    private static final String CHECK = "ownership";
+    private static final String DECLARE =
+            "run ./kontor use-as staging or ./kontor use-as production; see docs/backup.md#originals-and-copies";
+
+    /** Turns a stopped store into a paused staging system. Refused with KON-3743 or KON-3753. */
+    public void useAsStaging() {
+        requireStopped();
+        // First, so that an interruption leaves no store that passes for production.
+        var staging = Identity.change(
+                store.plain(),
+                now -> now.renewed(Role.COPY).in(store.databaseIds()).withStaging(true));
+        new Copies(store, config.data(), _ -> {}).declare();
+        owners(staging).forEach(check -> say.accept(check.found()));
+    }
+
+    /** Makes a stopped store the paused owner of its storage. Refused with KON-3743, KON-3746 or KON-3753. */
+    public void useAsProduction() {
+        requireStopped();
+        var id = Timelines.findStore(store.plain()).orElse("");
+        var claims = new ArrayList<Claim>();
+        try {
+            for (var kind : StorageKind.values()) {
+                kind.of(config, store, id)
+                        .ifPresent(storage -> claims.add(StorageOwnership.claim(config, store, kind.word, storage)));
+            }
+            requireSilent(claims);
+            new Copies(store, config.data(), say).declare();
+            var successor = Identity.change(
+                    store.plain(),
+                    now -> now.renewed(Role.SUCCESSOR).in(store.databaseIds()).withStaging(false));
+            for (var claim : claims) {
+                if (claim.decide(successor) != Standing.OWNED) {
+                    Identity.change(store.plain(), now -> now.as(Role.COPY));
+                    throw running(claim);
+                }
+            }
+            Identity.change(store.plain(), now -> now.as(Role.ORIGINAL));
+        } finally {
+            claims.forEach(claim -> claim.storage().close());
+        }
+    }
+
+    // All are watched before one is taken, so that a refusal leaves the original with everything.
+    private static void requireSilent(List<Claim> claims) {
+        var watched = new ArrayList<>(claims);
+        do {
+            for (var claim : List.copyOf(watched)) {
+                switch (claim.watch()) {
+                    case FOREIGN -> throw running(claim);
+                    case OWNED -> watched.remove(claim);
+                    case UNDECIDED -> {}
+                }
+            }
+        } while (!watched.isEmpty() && Pauses.briefly());
+    }
+
+    private static KontorException running(Claim claim) {
+        return new KontorException(
+                Code.ORIGINAL_IS_RUNNING,
+                "a node on another copy of this store is using "
+                        + claim.storage().title() + "; stop all its nodes, and try again");
+    }
+
+    private void requireStopped() {
+        NodePresence.requireUnmarked(store);
+        if (NodePresence.isInUse(store)) {
+            throw Identity.of(store.plain()).isElsewhere(store.databaseIds())
+                    ? StorageOwnership.replica()
+                    : new KontorException(
+                            Code.SOURCE_IN_USE,
+                            "a node is running on " + Move.place(config) + "; stop all its nodes, and try again");
+        }
+    }
+
+    /** Refuses (KON-3721) to back this store up into a destination that belongs to another copy of it. It never takes one over. */
+    public void requireDestination(Place place) {
+        var id = Timelines.findStore(store.plain()).orElse(null);
+        if (id == null) {
+            return;
+        }
+        var storage = StorageKind.backup(place, id);
+        var identity = Identity.of(store.plain());
+        if (identity.isElsewhere(store.databaseIds())) {
+            throw new KontorException(
+                    Code.BACKUP_OF_ANOTHER,
+                    Move.place(config)
+                            + " is a copy of the store, and its archives could be taken for those of the original. First "
+                            + DECLARE);
+        }
+        boolean isOfNodes = Places.ofBackup(config.source())
+                .filter(own -> own.address().equals(place.address()))
+                .isPresent();
+        var name = isOfNodes ? StorageKind.BACKUP.word : Ids.hash(place.address());
+        if (StorageOwnership.claim(config, store, name, storage).decide(identity.as(Role.COPY)) != Standing.OWNED) {
+            throw new KontorException(
+                    Code.BACKUP_OF_ANOTHER,
+                    storage.title()
+                            + " belongs to another copy of this store. Name an empty destination, or run ./kontor use-as"
+                            + " production if this store replaces the other");
+        }
+    }
+
+    /** Checks for {@code ./kontor doctor} whether the store is a copy, and whose its storage is. It changes nothing. */
+    public List<Diagnosis> examine() {
+        var identity = Identity.of(store.plain());
+        var evidence = new Copies(store, config.data(), _ -> {}).evidence();
+        if (evidence != null) {
+            return List.of(
+                    Diagnosis.note(CHECK, "this store is a copy and starts paused, because " + evidence, DECLARE));
+        }
+        var checks = new ArrayList<Diagnosis>();
+        if (identity.staging()) {
+            checks.add(Diagnosis.note(
+                    CHECK,
+                    "this store is a staging system",
+                    "it makes only the external calls in staging.allow-calls"));
+        }
+        if (identity.role() != Role.SUCCESSOR) {
+            checks.addAll(owners(identity));
+        }
+        return checks;
+    }
+
+    /** Returns a note for each storage that is another's, or is unreachable. */
+    private List<Diagnosis> owners(Identity identity) {
+        var id = Timelines.findStore(store.plain()).orElse("");
+        var notes = new ArrayList<Diagnosis>();
+        for (var storage : Stream.of(StorageKind.values())
+                .flatMap(kind -> kind.of(config, store, id).stream())
+                .toList()) {
+            try (storage) {
+                if (storage.isOfAnother(identity)) {
+                    notes.add(Diagnosis.note(
+                            CHECK,
+                            storage.title() + " belongs to another copy of this store, so this one does not change it",
+                            identity.staging() ? "" : DECLARE));
+                }
+            } catch (KontorException e) {
+                notes.add(Diagnosis.skipped(CHECK, "the owner of " + storage.title() + " cannot be read: " + e, ""));
+            }
+        }
+        return notes;
+    }
+}
