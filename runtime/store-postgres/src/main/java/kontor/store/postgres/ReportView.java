@@ -119,13 +119,19 @@ record ReportView(String name, String owner, String description, List<Column> co
         return words;
     }
 
-    /** Returns the view's comment, by which it is recognized and found to be up to date. */
-    String comment() {
-        return description + " kontor:" + owner + ":" + Ids.hash(columns.toString(), from);
+    /** Returns the view that shows the same as another, which is read in place of the tables. */
+    static ReportView following(StoredView other, List<Column> columns) {
+        return new ReportView(
+                other.relation(), other.owner(), "", columns, "(SELECT * FROM " + other.relation() + ") t");
     }
 
-    /** Whether a view with this comment shows the same noun in the same way, perhaps for another release. */
-    boolean owns(String comment) {
-        return comment.contains(" kontor:" + owner + ":");
+    /** Returns the text in the view's query by which it is recognized and found to be up to date. */
+    String mark() {
+        return "kontor:" + owner + ":" + Ids.hash(columns.toString(), from);
+    }
+
+    /** Returns the view's comment. Nodes of version 0.2.0 look for the mark there. */
+    String comment() {
+        return description + " " + mark();
     }
 }

@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
@@ -106,24 +108,45 @@ final class ReportViews implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Returns the views to create or change, by name. That of a renamed noun also stays under its old name. */
+    /** Returns the views to create or change, by relation. That of a renamed noun also stays under its old name. */
     private Map<String, ReportView> outdated(Session session) throws SQLException {
-        var present = session.query(
-                "SELECT relname, coalesce(obj_description(oid, 'pg_class'), '') FROM pg_class"
-                        + " WHERE relnamespace = to_regnamespace(?) ORDER BY oid",
-                row -> Map.entry(row.getString(1), row.getString(2)),
+        var names = session.query(
+                "SELECT relname FROM pg_class WHERE relnamespace = to_regnamespace(?)",
+                row -> row.getString(1),
                 schema);
+        var byOwner = StoredView.all(session, schema).stream().collect(Collectors.groupingBy(StoredView::owner));
         var outdated = new LinkedHashMap<String, ReportView>();
+        var taken = new HashSet<>(names);
         for (var view : wanted) {
-            var others = new HashSet<>(outdated.keySet());
-            var own = new HashSet<String>();
-            present.forEach(one -> (view.owns(one.getValue()) ? own : others).add(one.getKey()));
-            own.add(ReportView.claim(view.name(), others));
-            own.stream()
-                    .filter(name -> !present.contains(Map.entry(name, view.comment())))
-                    .forEach(name -> outdated.put(name, view));
+            var own = Objects.requireNonNullElse(byOwner.remove(view.owner()), List.<StoredView>of());
+            var relations = own.stream().map(StoredView::relation).toList();
+            var others = new HashSet<>(taken);
+            others.removeIf(name -> relations.contains(ViewChange.relation(schema, name)));
+            var name = ReportView.claim(view.name(), others);
+            if (taken.add(name)) {
+                outdated.put(ViewChange.relation(schema, name), view);
+            }
+            var mark = view.mark();
+            own.stream().filter(one -> !mark.equals(one.mark())).forEach(one -> outdated.put(one.relation(), view));
+        }
+        for (var ofRemovedNoun : byOwner.values()) {
+            outdated.putAll(abandoned(session, ofRemovedNoun));
         }
         return outdated;
+    }
+
+    // No release says any more what is personal in a removed noun, but the view that was kept up to date has it right.
+    private static Map<String, ReportView> abandoned(Session session, List<StoredView> views) throws SQLException {
+        var kept =
+                views.stream().filter(view -> !view.isAbandoned()).findFirst().orElse(views.getLast());
+        var following = new LinkedHashMap<String, ReportView>();
+        for (var view : views) {
+            if (view.isAbandoned() && !view.equals(kept)) {
+                following.put(
+                        view.relation(), ReportView.following(kept, ViewChange.columnsOf(session, kept.relation())));
+            }
+        }
+        return following;
     }
 
     private List<String> update(Session session) throws SQLException {
@@ -142,20 +165,19 @@ final class ReportViews implements AutoCloseable {
                 session.update("RELEASE view");
             } catch (SQLException e) {
                 session.update("ROLLBACK TO view; RELEASE view");
-                problems.add(view.getKey() + (Failures.isLocked(e) ? " is being read" : ": " + e.getMessage()));
+                problems.add(view.getKey().replace("\"", "")
+                        + (Failures.isLocked(e) ? " is being read" : ": " + e.getMessage()));
             }
         }
         return problems;
     }
 
-    private void change(Session session, String name, ReportView view) throws SQLException {
-        var relation = ViewChange.quoted(schema) + "." + ViewChange.quoted(name);
+    private static void change(Session session, String relation, ReportView view) throws SQLException {
         for (var column : new ViewChange(session, relation, view).apply()) {
             LOG.warn(
-                    "{} a component has changed its type, and views that are built on {}.{} read its former column, \"{}\"; create them again",
+                    "{} a component has changed its type, and views that are built on {} read its former column, \"{}\"; create them again",
                     Code.REPORT_COLUMN_REPLACED,
-                    schema,
-                    name,
+                    relation.replace("\"", ""),
                     column);
         }
     }

@@ -36,11 +36,7 @@ final class ViewChange {
 
     /** Creates or replaces the view, and returns the columns that have stepped aside. */
     List<String> apply() throws SQLException {
-        var present = session.query(
-                "SELECT attname, format_type(atttypid, NULL) FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0"
-                        + " ORDER BY attnum",
-                row -> new Present(row.getString(1), row.getString(2)),
-                relation);
+        var present = present(session, relation);
         var columns = new ArrayList<>(present.stream().map(this::continued).toList());
         var aside = rename(present, columns, true);
         rename(present, columns, false);
@@ -48,11 +44,36 @@ final class ViewChange {
                 .filter(column ->
                         columns.stream().noneMatch(other -> other.name().equals(column.name())))
                 .forEachOrdered(columns::add);
+        // The planner removes the subquery with the mark.
         session.update("CREATE OR REPLACE VIEW " + relation + " AS SELECT "
-                + columns.stream().map(ViewChange::selected).collect(Collectors.joining(", ")) + " FROM "
-                + wanted.from());
-        session.update("COMMENT ON VIEW " + relation + " IS " + ReportValues.literal(wanted.comment()));
+                + columns.stream().map(ViewChange::selected).collect(Collectors.joining(", ")) + " FROM (SELECT "
+                + ReportValues.literal(wanted.mark()) + " AS mark) kontor, " + wanted.from());
+        describe();
         return aside;
+    }
+
+    private static List<Present> present(Session session, String relation) throws SQLException {
+        return session.query(
+                "SELECT attname, format_type(atttypid, NULL) FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0"
+                        + " ORDER BY attnum",
+                row -> new Present(row.getString(1), row.getString(2)),
+                relation);
+    }
+
+    /** Returns the current columns of a view, for a query in which it is named {@code t}. */
+    static List<Column> columnsOf(Session session, String relation) throws SQLException {
+        return present(session, relation).stream()
+                .filter(column -> column.name().equals(column.field()))
+                .map(column -> new Column(column.name(), column.type(), "t." + quoted(column.name())))
+                .toList();
+    }
+
+    private void describe() throws SQLException {
+        var comment = session.query(
+                "SELECT coalesce(obj_description(to_regclass(?), 'pg_class'), '')", row -> row.getString(1), relation);
+        if (!wanted.description().isEmpty() && !StoredView.isCustom(comment.getFirst())) {
+            session.update("COMMENT ON VIEW " + relation + " IS " + ReportValues.literal(wanted.comment()));
+        }
     }
 
     private Column continued(Present present) {
@@ -97,6 +118,10 @@ final class ViewChange {
         return "(" + column.value() + ")::" + column.type()
                 + (column.type().startsWith(ReportValues.TEXT) ? " COLLATE \"C\"" : "") + " AS "
                 + quoted(column.name());
+    }
+
+    static String relation(String schema, String name) {
+        return quoted(schema) + "." + quoted(name);
     }
 
     static String quoted(String name) {
