@@ -8,7 +8,9 @@ import kontor.sdk.spi.Code;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
+import kontor.store.cassandra.cql.Login;
 import kontor.store.spi.ConfiguredStore;
+import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ public final class CassandraProvider implements StoreProvider {
 
     private static @Nullable Credentials credentials(StoreOptions source) {
         var user = source.text("store.cassandra.user");
-        var password = source.secret("store.cassandra.password-file");
+        var password = RotatingSecret.of(source, "store.cassandra.password-file");
         if (user.isBlank() != (password == null)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,
@@ -50,7 +52,7 @@ public final class CassandraProvider implements StoreProvider {
                             + (user.isBlank() ? "a password is given but no user" : "a user is given but no password")
                             + "; give both (KONTOR_CASSANDRA_USER, KONTOR_CASSANDRA_PASSWORD or _PASSWORD_FILE), or neither");
         }
-        return password == null ? null : new Credentials(user, password);
+        return password == null ? null : Login.rotating(user, password);
     }
 
     private static List<InetSocketAddress> contactPoints(String text) {

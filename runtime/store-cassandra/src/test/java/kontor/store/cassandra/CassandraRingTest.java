@@ -14,6 +14,7 @@ import java.security.KeyStore;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import kontor.kernel.port.Meters;
@@ -21,6 +22,7 @@ import kontor.sdk.KontorException;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
+import kontor.store.cassandra.cql.Login;
 import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.KeyStores;
 import kontor.testkit.cassandra.CassandraServer;
@@ -110,6 +112,16 @@ final class CassandraRingTest {
         try (var session = Sessions.open(settings(new Credentials("kontor", "secret of the test"), Tls.ON), null)) {
             assertThat(session.getMetadata().getNodes()).hasSize(NODES);
         }
+    }
+
+    @Test
+    void aNewConnectionUsesThePasswordThatIsCurrentThen() {
+        var password = new AtomicReference<>("before the rotation");
+        var rotating = settings(Login.rotating("kontor", password::get), Tls.ON);
+
+        password.set("secret of the test");
+
+        Sessions.open(rotating, null).close();
     }
 
     @Test

@@ -14,12 +14,14 @@ final class Connector extends PGSimpleDataSource {
     /** After this time without a byte from the server, a connection counts as lost. */
     static final int SILENCE_SECONDS = 40;
 
-    private final String address;
-    private final Properties properties;
+    private final transient PostgresSettings settings;
 
     Connector(PostgresSettings settings) {
-        address = settings.url().jdbc();
-        properties = settings.url().properties();
+        this.settings = settings;
+    }
+
+    private Properties properties() {
+        var properties = settings.url().properties();
         var seconds = Long.toString(settings.timeout().toSeconds());
         properties.putIfAbsent("ApplicationName", "kontor " + settings.schema());
         properties.putIfAbsent("connectTimeout", seconds);
@@ -33,11 +35,14 @@ final class Connector extends PGSimpleDataSource {
             properties.putIfAbsent("targetServerType", "primary");
             properties.putIfAbsent("hostRecheckSeconds", "1");
         }
+        return properties;
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-        var connection = Objects.requireNonNull(new Driver().connect(address, properties));
+        var properties = properties();
+        var connection =
+                Objects.requireNonNull(new Driver().connect(settings.url().jdbc(), properties));
         try {
             if (!properties.containsKey("prepareThreshold") && isPooled(connection)) {
                 connection.unwrap(PGConnection.class).setPrepareThreshold(0);

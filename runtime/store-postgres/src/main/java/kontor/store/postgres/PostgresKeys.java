@@ -12,6 +12,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
+import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 
 /** Keeps the persons' keys in tables, next to a store or in a database of their own. A row without a key is a tombstone. */
@@ -62,13 +63,14 @@ final class PostgresKeys implements KeyStorage {
     /** Reads {@code kontor.personal.postgres}. */
     static Optional<Configured> separate(StoreOptions source) {
         var url = source.text("personal.postgres.url");
-        var password = source.secret("personal.postgres.password-file");
+        var password = RotatingSecret.of(source, "personal.postgres.password-file");
         var schema = source.text("personal.postgres.schema");
         return url.isBlank()
                 ? Optional.empty()
                 : naming(
                         true,
-                        () -> Optional.of(new In(PostgresSettings.of(PostgresUrl.parse(url, password), schema), true)));
+                        () -> Optional.of(
+                                new In(PostgresSettings.of(PostgresUrl.rotating(url, password), schema), true)));
     }
 
     // A refusal names the settings of the store, which are the wrong ones to correct for a separate database.

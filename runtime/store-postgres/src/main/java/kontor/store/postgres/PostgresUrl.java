@@ -3,12 +3,15 @@ package kontor.store.postgres;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -19,8 +22,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hosts each as {@code host:port}
  * @param parameters the driver's, with {@code user} and {@code password}
+ * @param password gives the current password if the parameters have none
  */
-record PostgresUrl(List<String> hosts, String database, Map<String, String> parameters) {
+record PostgresUrl(
+        List<String> hosts,
+        String database,
+        Map<String, String> parameters,
+        @Nullable Supplier<String> password) {
     private static final int PORT = 5432;
     private static final Pattern SCHEME = Pattern.compile("(?i)(jdbc:)?postgres(?:ql)?://");
     private static final Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::(\\d{1,5}))?");
@@ -34,15 +42,17 @@ record PostgresUrl(List<String> hosts, String database, Map<String, String> para
 
     /** Reads a URL. The password is used if the URL has none. Refused with KON-1001. */
     static PostgresUrl parse(String text, @Nullable String password) {
+        return rotating(text, password == null ? null : () -> password);
+    }
+
+    /** Like {@link #parse}, with a password that may change. */
+    static PostgresUrl rotating(String text, @Nullable Supplier<String> password) {
         var url = text.strip().replaceAll("^([\"'])(.*)\\1$", "$2");
         var scheme = SCHEME.matcher(url);
         if (!scheme.lookingAt()) {
             throw invalid(url.isEmpty() ? "is not set" : "does not begin with postgres:// or jdbc:postgresql://");
         }
         var parameters = new HashMap<String, String>();
-        if (password != null) {
-            parameters.put("password", password);
-        }
         var parts = REST.matcher(afterLogin(url.substring(scheme.end()), parameters));
         if (!parts.matches()) {
             throw invalid("has a line break");
@@ -56,7 +66,7 @@ record PostgresUrl(List<String> hosts, String database, Map<String, String> para
         if (parts.group(2) == null || parts.group(2).isEmpty()) {
             throw invalid("names no database");
         }
-        return new PostgresUrl(hosts, decoded(parts.group(2), false), Map.copyOf(parameters));
+        return new PostgresUrl(hosts, decoded(parts.group(2), false), Map.copyOf(parameters), password);
     }
 
     // People paste passwords with @, / and ? as they are, so the login ends at the last @ that is in no parameter.
@@ -97,6 +107,17 @@ record PostgresUrl(List<String> hosts, String database, Map<String, String> para
             parameters.put("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
             parameters.putIfAbsent("sslmode", "verify-full");
         }
+        parameters.remove("sslrootcert", "");
+        // With a root certificate, libpq's require checks the authority. The driver's would accept any server.
+        if ("require".equalsIgnoreCase(parameters.get("sslmode"))
+                && (parameters.containsKey("sslrootcert") || Files.exists(usualAuthority()))) {
+            parameters.put("sslmode", "verify-ca");
+        }
+    }
+
+    /** Returns the root certificate that libpq and the driver use if the URL names none. */
+    private static Path usualAuthority() {
+        return Path.of(System.getProperty("user.home"), ".postgresql", "root.crt");
     }
 
     private static String decoded(String text, boolean plusIsSpace) {
@@ -120,9 +141,13 @@ record PostgresUrl(List<String> hosts, String database, Map<String, String> para
                 + URLEncoder.encode(database, StandardCharsets.UTF_8);
     }
 
+    /** Returns the driver's parameters for one new connection. */
     Properties properties() {
         var properties = new Properties();
         properties.putAll(parameters);
+        if (password != null && !parameters.containsKey("password")) {
+            properties.put("password", password.get());
+        }
         return properties;
     }
 

@@ -52,4 +52,15 @@ final class PostgresUrlTest {
         assertThat(PostgresUrl.parse("postgres://db/shop?" + query, null).requiresTls())
                 .isEqualTo(requires);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "postgres://db/shop?sslmode=require&sslrootcert=ca.pem, verify-ca",
+        "jdbc:postgresql://db/shop?sslrootcert=ca.pem&sslmode=REQUIRE, verify-ca",
+        "postgres://db/shop?sslmode=verify-full&sslrootcert=ca.pem, verify-full",
+        "postgres://db/shop?sslmode=disable&sslrootcert=ca.pem, disable"
+    })
+    void requireWithARootCertificateChecksTheAuthority(String text, String mode) {
+        assertThat(PostgresUrl.parse(text, null).properties()).containsEntry("sslmode", mode);
+    }
 }

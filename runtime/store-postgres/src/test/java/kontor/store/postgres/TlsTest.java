@@ -42,7 +42,19 @@ final class TlsTest {
 
             assertThat(Schemas.query(trusted, "SELECT ssl::text FROM pg_stat_ssl WHERE pid = pg_backend_pid()"))
                     .containsExactly("true");
+            var required = "localhost:" + server.port() + "/postgres?sslmode=require";
+            Schemas.open(at.apply(required)).close();
+            Schemas.open(at.apply(required + "&sslrootcert=" + server.data().resolve("server.crt")))
+                    .close();
+            write(
+                    folder,
+                    "other.crt",
+                    "CERTIFICATE",
+                    newKeys("other").getCertificate("db").getEncoded());
             for (var rest : List.of(
+                    required + "&sslrootcert=" + folder.resolve("other.crt"),
+                    required + "&sslrootcert=" + folder.resolve("missing.crt"),
+                    required + "&sslrootcert=system",
                     "localhost:" + server.port() + "/" + query,
                     "127.0.0.1:" + server.port() + "/postgres?sslrootcert=system")) {
                 assertThatThrownBy(() -> Schemas.open(at.apply(rest)))
@@ -53,16 +65,20 @@ final class TlsTest {
         }
     }
 
-    private void turnOnTls(PostgresServer server)
-            throws IOException, InterruptedException, GeneralSecurityException, SQLException {
-        var file = folder.resolve("keys.p12");
+    private KeyStore newKeys(String name) throws IOException, InterruptedException, GeneralSecurityException {
+        var file = folder.resolve(name + ".p12");
         var command = new ArrayList<>(
                 List.of(System.getProperty("java.home") + "/bin/keytool", "-keystore", file.toString()));
         command.addAll(
                 List.of(("-genkeypair -keyalg EC -alias db -dname CN=db -ext san=ip:127.0.0.1 -storepass " + SECRET)
                         .split(" ", -1)));
         assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-        var keys = KeyStore.getInstance(file.toFile(), SECRET.toCharArray());
+        return KeyStore.getInstance(file.toFile(), SECRET.toCharArray());
+    }
+
+    private void turnOnTls(PostgresServer server)
+            throws IOException, InterruptedException, GeneralSecurityException, SQLException {
+        var keys = newKeys("server");
         write(
                 server.data(),
                 "server.crt",

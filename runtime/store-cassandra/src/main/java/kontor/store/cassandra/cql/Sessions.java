@@ -90,7 +90,7 @@ public final class Sessions {
         }
         var credentials = settings.credentials();
         if (credentials != null) {
-            builder.withAuthCredentials(credentials.user(), credentials.password());
+            builder.withAuthProvider(new Login(credentials));
         }
         if (settings.tls() != Tls.OFF) {
             builder.withSslEngineFactory(
