@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.Columns;
@@ -20,14 +21,17 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** The tables of the nouns in use, and what the store has recorded about all that it has ever had. */
 final class Catalog extends Nouns<NounTable> {
     private static final Duration LOCK_PATIENCE = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration RUNNING_PATIENCE = Duration.ofSeconds(1);
 
     private final Database database;
     private final boolean mayChange;
+    private volatile @Nullable IndexBuild build;
 
     Catalog(Database database, boolean mayChange) {
         super(NounTable::noun);
@@ -41,12 +45,38 @@ final class Catalog extends Nouns<NounTable> {
 
     /** Creates the tables, columns and indexes that these nouns lack, and switches to them. Blocks. */
     void migrate(Collection<NounModel> models) {
+        boolean isRunning = !inOrder().isEmpty();
+        stopIndexing();
         use(models.isEmpty() ? List.of() : database.read(session -> migratePatiently(session, models)));
+        if (mayChange && !models.isEmpty()) {
+            index(isRunning);
+        }
+    }
+
+    // A node that starts waits for its indexes. One that is running does no work while it switches releases, so it must
+    // not.
+    private void index(boolean isRunning) {
+        var indexes = database.read(session -> new Indexes(session, inOrder()));
+        if (database.read(indexes::next).isPresent()) {
+            var started = new IndexBuild(database, indexes);
+            build = started;
+            var awaited = started.start();
+            (isRunning ? awaited.completeOnTimeout(false, RUNNING_PATIENCE.toMillis(), TimeUnit.MILLISECONDS) : awaited)
+                    .join();
+        }
+    }
+
+    /** Leaves the indexes that are still missing to other nodes, or to the next start. */
+    void stopIndexing() {
+        var current = build;
+        if (current != null) {
+            current.close();
+        }
     }
 
     // A change that waits for a long report makes all writes wait behind it, so it steps back and tries again.
     private List<NounTable> migratePatiently(Session session, Collection<NounModel> models) throws SQLException {
-        // An index of a large table takes its time. The pool resets this.
+        // Another node's migration may take its time. The pool resets this.
         session.connection().setNetworkTimeout(Runnable::run, 0);
         long start = System.nanoTime();
         while (true) {
@@ -58,6 +88,10 @@ final class Catalog extends Nouns<NounTable> {
                 }
                 Writers.endFrozen(session);
                 LockSupport.parkNanos(PAUSE.toNanos());
+                while (Indexes.underWay(session) == Indexes.Activity.WORKING) {
+                    LockSupport.parkNanos(PAUSE.toNanos());
+                    start = System.nanoTime();
+                }
             }
         }
     }

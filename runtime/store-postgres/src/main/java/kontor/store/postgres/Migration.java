@@ -12,7 +12,10 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Brings one noun's table to the noun's record, under {@link Tables#lock}. Columns are added, and never dropped or retyped. */
+/**
+ * Brings one noun's table to the noun's record, under {@link Tables#lock}. Columns are added, and never dropped or retyped. The indexes of an
+ * existing table are left to {@link IndexBuild}.
+ */
 final class Migration {
     // Leaves room for numbers and suffixes within PostgreSQL's 63 bytes.
     private static final int MAX_NAME = 40;
@@ -33,7 +36,9 @@ final class Migration {
         var bare = found.isPresent() ? found.get() : create();
         var table = new NounTable(bare.number(), noun, storedName, bare.name(), columns(bare, found.isEmpty()));
         if (mayChange) {
-            index(table);
+            if (found.isEmpty()) {
+                Indexes.create(session, table);
+            }
             prepareClaims(table);
         }
         return table;
@@ -108,25 +113,6 @@ final class Migration {
                 column.name(),
                 !needsFilling,
                 needsFilling || isRequired);
-    }
-
-    // Lists are ordered by id last. Without the id in the index, each page would sort all rows that have the value.
-    private void index(NounTable table) throws SQLException {
-        var prefix = "by" + table.number() + "_";
-        var unused = new HashSet<>(session.query(
-                "SELECT relname FROM pg_index JOIN pg_class c ON c.oid = indexrelid WHERE indrelid = '"
-                        + table.relation() + "'::regclass AND starts_with(relname, ?)",
-                row -> row.getString(1),
-                prefix));
-        for (var column : table.indexed()) {
-            if (!unused.remove(prefix + column.name())) {
-                change("CREATE INDEX \"" + prefix + column.name() + "\" ON " + table.relation() + "(("
-                        + PostgresDialect.indexed(column) + ") NULLS FIRST, id)");
-            }
-        }
-        for (var index : unused) {
-            change("DROP INDEX {schema}.\"" + index.replace("\"", "\"\"") + '"');
-        }
     }
 
     // The claims of a field that ceases to be unique stay for the nodes of the previous release, and go when it is

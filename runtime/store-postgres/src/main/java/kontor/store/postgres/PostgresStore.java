@@ -123,6 +123,7 @@ final class PostgresStore extends NodeStore {
     @Override
     public void close() {
         try (var _ = reads.database()) {
+            nouns.stopIndexing();
             views.close();
             writer.close();
         }
