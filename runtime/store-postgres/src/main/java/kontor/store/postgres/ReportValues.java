@@ -20,16 +20,26 @@ import kontor.kernel.model.Shape.FieldShape;
 final class ReportValues {
     static final String TEXT = "text";
 
-    private static final String DAY = "(?!0000)[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])";
-    private static final String CLOCK = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9]([.][0-9]+)?)?";
-    private static final String SPAN = "P(?=.)(-?[0-9]{1,6}D)?(T(-?[0-9]{1,9}([.][0-9]+)?[HMS])+)?";
+    // A history may hold any text from a time when the field had another type, so these match only what PostgreSQL
+    // reads.
+    private static final String LEAP_YEAR = "([0-9]{2}(0[48]|[2468][048]|[13579][26])|([02468][048]|[13579][26])00)";
+    private static final String DAY = "(?!0000)([0-9]{4}-((0[1-9]|1[0-2])-(0[1-9]|1[0-9]|2[0-8])"
+            + "|(0[13-9]|1[0-2])-(29|30)|(0[13578]|1[02])-31)|" + LEAP_YEAR + "-02-29)";
+    private static final String FRACTION = "([.][0-9]{1,9})?";
+    private static final String CLOCK = "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9]" + FRACTION + ")?";
+    private static final String SPAN =
+            "P(?=.)(-?[0-9]{1,6}D)?(T(?=.)(-?[0-9]{1,9}H)?(-?[0-9]{1,9}M)?(-?[0-9]{1,9}" + FRACTION + "S)?)?";
+    private static final String ZONE = "([[].*)?";
+    private static final String NEAR_OFFSET = "(Z|[+-](0[0-9]|1[0-5])(:[0-5][0-9]){0,2})" + ZONE;
+    /** The offsets that Java has, and that PostgreSQL does not read. */
+    private static final String FAR_OFFSET = "[+-]1[6-8](:[0-5][0-9]){1,2}" + ZONE;
     /** A number beyond the range of {@code numeric}, as Java writes it. */
     private static final String HUGE = "-?[0-9.]+E[+-][0-9]{5,}";
 
     /** A type of time, and the texts that it reads. Those with a day can be infinite. */
     private record Time(String type, String pattern) {}
 
-    private static final Time MOMENT = new Time("timestamp with time zone", DAY + "T" + CLOCK + "[Z+-].*");
+    private static final Time MOMENT = new Time("timestamp with time zone", DAY + "T" + CLOCK + NEAR_OFFSET);
     private static final Map<Class<?>, Time> TIMES = Map.of(
             Instant.class, MOMENT,
             OffsetDateTime.class, MOMENT,
@@ -107,7 +117,13 @@ final class ReportValues {
                         .formatted(text)
                 : "";
         return "CASE WHEN " + text + " ~ '^" + time.pattern() + "$' THEN split_part(" + text + ", '[', 1)::"
-                + time.type() + beyond + " END";
+                + time.type() + (time.equals(MOMENT) ? withFarOffset(text) : "") + beyond + " END";
+    }
+
+    private static String withFarOffset(String text) {
+        return " WHEN " + text + " ~ '^" + DAY + "T" + CLOCK + FAR_OFFSET + "$' THEN (substring(" + text
+                + " FROM '^.{11}[0-9:.]+')::timestamp - substring(" + text
+                + " FROM '^.{11}[0-9:.]+([+-][0-9:]+)')::interval) AT TIME ZONE 'UTC'";
     }
 
     private static String renamed(Shape.Choice choice, String text) {
