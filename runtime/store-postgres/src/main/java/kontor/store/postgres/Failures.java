@@ -46,7 +46,11 @@ final class Failures {
                 server + " is a standby or read-only (" + said + "); name the primary in the URL";
             case DISK_FULL -> "the disk of " + server + " is full (" + said + "); free some space";
             case READ_TOO_SLOW -> server + " has cancelled a statement (" + said + ")";
-            case WRITE_TOO_LARGE -> "a value is too large for " + server + " (" + said + ")";
+            case WRITE_TOO_LARGE ->
+                said.contains("row is too big")
+                        ? "an entity has too many values for one row of " + server + " (" + said
+                                + "); move some components of its noun into a nested record"
+                        : "a value is too large for " + server + " (" + said + ")";
             default -> server + " has refused a statement (" + state(cause) + ", " + said + ")";
         };
         return new KontorException(code, text, failure);

@@ -5,6 +5,7 @@ import static kontor.testkit.contract.StoreFixtures.THING;
 import static kontor.testkit.contract.StoreFixtures.noun;
 import static kontor.testkit.contract.StoreFixtures.stored;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,6 +22,8 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.where.Filter;
@@ -30,6 +33,7 @@ import kontor.sdk.Indexed;
 import kontor.sdk.Unique;
 import kontor.sdk.Was;
 import kontor.sdk.words.Condition.Operator;
+import kontor.sdk.words.Noun;
 import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
 import kontor.testkit.contract.StoreFixtures;
@@ -199,6 +203,23 @@ final class NounTablesTest {
             var plan = database.read(session -> session.indexed(Sql.of("EXPLAIN ", query), row -> row.getString(1)));
 
             assertThat(String.join(" ", plan)).containsPattern(index + " [^>]*Index Cond: [^F]*[<=>] ");
+        }
+    }
+
+    @Test
+    void anEntityThatDoesNotFitIntoARowIsRefusedWithTheRemedy() {
+        var fields = new ArrayList<>(List.of(FieldShape.plain("id", new Shape.Text(), true)));
+        var values = Json.object();
+        for (int i = 0; i < 500; i++) {
+            fields.add(FieldShape.plain("text" + i, new Shape.Text(), false));
+            values.put("text" + i, "twenty characters ..");
+        }
+        var wide = new NounModel(
+                "Wide", new Noun<>("Wide", Object.class), new Shape.Struct(Object.class, fields, true), false, "");
+        try (var store = Schemas.open(settings, wide)) {
+            assertThatThrownBy(() -> await(store.write(create(wide, "full", values))))
+                    .hasMessageContainingAll("too many values", "nested record");
+            await(store.write(create(wide, "sparse", Json.object().put("text1", "fits"))));
         }
     }
 }
