@@ -77,9 +77,15 @@ final class ServerChecks {
 
     /** Returns a warning if the server may lose what it has acknowledged. */
     Optional<String> undurable() throws SQLException {
-        return setting("fsync").equals("on")
+        return setting("fsync").equals("on") || isNeon()
                 ? Optional.empty()
                 : Optional.of("fsync is off: a crash of the server's machine loses acknowledged writes");
+    }
+
+    // Neon acknowledges a commit once its own storage service has it, and never relies on the server's disk.
+    private boolean isNeon() throws SQLException {
+        return !value("concat(current_setting('neon.timeline_id', true), current_setting('neon.tenant_id', true))")
+                .isEmpty();
     }
 
     List<Diagnosis> examine(int shards) throws SQLException {
@@ -112,7 +118,9 @@ final class ServerChecks {
             checks.add(Diagnosis.note(
                     CHECK, "synchronous_commit is " + commit + "; Kontor turns it on for its own transactions", ""));
         }
-        if (setting("full_page_writes").equals("off")) {
+        if (isNeon()) {
+            checks.add(Diagnosis.note(CHECK, "this is Neon, whose storage makes commits durable without fsync", ""));
+        } else if (setting("full_page_writes").equals("off")) {
             checks.add(Diagnosis.note(
                     CHECK,
                     "full_page_writes is off: a crash can damage pages",

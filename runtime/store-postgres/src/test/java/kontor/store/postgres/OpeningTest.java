@@ -6,8 +6,11 @@ import static kontor.testkit.contract.StoreFixtures.THING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
@@ -130,5 +133,53 @@ final class OpeningTest {
         Schemas.query(settings, "UPDATE {schema}.store SET format = 3");
 
         assertRefused(settings, "KON-3003", "format 3");
+    }
+
+    @Test
+    void aServerWithoutFsyncFailsTheDoctorUnlessItIsNeon() throws Exception {
+        try (var server = PostgresServer.create()) {
+            server.execute("postgres", "ALTER SYSTEM SET fsync = off");
+            server.kill();
+            server.start();
+            var hasty = as(PostgresServer.USER, server.password(), server.port(), "postgres");
+            Schemas.open(hasty).close();
+            assertThat(examine(hasty))
+                    .anyMatch(one -> one.isFailed() && one.found().startsWith("fsync is off"));
+
+            server.execute("postgres", "ALTER DATABASE postgres SET neon.timeline_id = '4f1c'");
+
+            assertThat(examine(hasty))
+                    .noneMatch(Diagnosis::isFailed)
+                    .anyMatch(one -> one.found().contains("Neon"));
+        }
+    }
+
+    @Test
+    void anAdministratorWhoIsNoSuperuserCanRunTheStatementsOfTheManual() throws Exception {
+        newRole("caretaker", "CREATEROLE CREATEDB");
+
+        runAsCaretaker("postgres.md", "CREATE DATABASE", "postgres");
+        runAsCaretaker("reports.md", "CREATE ROLE", "shop");
+
+        try (var store = Schemas.open(
+                PostgresSettings.of(Schemas.url("kontor", Schemas.PASSWORD, port, "shop"), "kontor"), THING)) {
+            store.showInReports(List.of(THING));
+        }
+        assertThat(Schemas.query(
+                        as("reporter", Schemas.PASSWORD, port, "shop"), "SELECT count(*) FROM kontor_reports.thing"))
+                .containsExactly("0");
+    }
+
+    private void runAsCaretaker(String page, String words, String database) throws IOException {
+        var block = Pattern.compile("(?s)```sql\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs", page)))
+                .results()
+                .map(found -> found.group(1))
+                .filter(sql -> sql.contains(words))
+                .findFirst()
+                .orElseThrow();
+        block.replace("…", Schemas.PASSWORD)
+                .lines()
+                .forEach(sql -> Schemas.query(as("caretaker", Schemas.PASSWORD, port, database), sql));
     }
 }
