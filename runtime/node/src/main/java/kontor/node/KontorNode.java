@@ -259,13 +259,27 @@ public final class KontorNode implements AutoCloseable {
     }
 
     /**
-     * Completes with the reason when the cluster has continued without this node, which must then be closed and
-     * restarted.
+     * Completes with the reason when the cluster has continued without this node, or its database {@linkplain
+     * #hasLostCommits has lost commits}. The node must then be closed and restarted.
      */
     public CompletionStage<String> lost() {
         return pekko.lost()
                 .applyToEither(deployments.lost(), Function.identity())
-                .applyToEither(presence.marked(), Function.identity());
+                .applyToEither(presence.marked(), Function.identity())
+                .applyToEither(store.commits().lost(), Function.identity());
+    }
+
+    /**
+     * Asks whether the database has lost commits on which this node relies. The node then writes nothing more, and a
+     * new one can take its place in the same process. Blocks.
+     */
+    public boolean hasLostCommits() {
+        try {
+            store.commits().check();
+        } catch (KontorException e) {
+            LOG.debug("the store has refused the check for lost commits", e);
+        }
+        return store.commits().lost().toCompletableFuture().isDone();
     }
 
     /**

@@ -1,15 +1,15 @@
 package kontor.node.cli;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
 import kontor.ingress.Ingress;
 import kontor.node.Businesses;
 import kontor.node.KontorNode;
 import kontor.node.Logs;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.spi.Code;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -73,37 +73,58 @@ public final class RunCommand implements Callable<Integer> {
         Logs.use(config.log());
         config.report().remarks().forEach(LOG::warn);
         var businesses = Businesses.loadForNode(config);
-        var lost = new AtomicReference<@Nullable String>();
-        var stop = new CountDownLatch(1);
+        var stop = new CompletableFuture<Optional<String>>();
         var stopped = new CountDownLatch(1);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
-                            stop.countDown();
+                            stop.complete(Optional.empty());
                             await(stopped);
                         },
                         "stop"));
-        try (var node = paused ? KontorNode.startPaused(config, businesses) : KontorNode.start(config, businesses)) {
-            node.lost().thenAccept(why -> {
-                lost.set(why);
-                stop.countDown();
-            });
-            if (training) {
-                StartUpCache.exercise(node.url(), businesses.declares("Customer.signup"));
-                return 0;
-            }
-            printBanner(node, businesses);
-            StartUpCache.writeIfMissing();
-            stop.await();
+        Optional<String> lost;
+        try {
+            lost = serve(config, businesses, stop);
         } finally {
             stopped.countDown();
         }
-        if (lost.get() == null) {
+        if (lost.isEmpty()) {
             return 0;
         }
         System.err.println(Code.LEFT_BY_CLUSTER + " the cluster has continued without this node: " + lost.get()
                 + ". Its unfinished work continues on other nodes; start it again");
         return LOST;
+    }
+
+    /** Runs a node until it is stopped, or else returns why the cluster has left it. */
+    private Optional<String> serve(NodeConfig config, Businesses first, CompletableFuture<Optional<String>> stop)
+            throws Exception {
+        var businesses = first;
+        boolean isPaused = paused;
+        for (boolean isFirst = true; !stop.isDone(); isFirst = false) {
+            try (var node =
+                    isPaused ? KontorNode.startPaused(config, businesses) : KontorNode.start(config, businesses)) {
+                if (training) {
+                    StartUpCache.exercise(node.url(), businesses.declares("Customer.signup"));
+                    break;
+                }
+                printBanner(node, businesses);
+                if (isFirst) {
+                    StartUpCache.writeIfMissing();
+                }
+                var lost = stop.applyToEither(node.lost().thenApply(Optional::of), why -> why)
+                        .get();
+                // The cluster also leaves a node whose entry in the roster is among the lost commits.
+                if (lost.isEmpty() || !node.hasLostCommits()) {
+                    return lost;
+                }
+                // Only a new node is sure to remember nothing of them.
+                LOG.warn("{} the node starts again from what the database has", Code.COMMITS_LOST);
+                businesses = node.deployments().businesses();
+                isPaused = node.isPaused();
+            }
+        }
+        return Optional.empty();
     }
 
     private static void await(CountDownLatch latch) {

@@ -30,6 +30,8 @@ public final class Verify {
             Code.READ_TOO_SLOW,
             Code.CASSANDRA_UNREACHABLE,
             Code.POSTGRES_UNREACHABLE,
+            Code.COMMIT_NOT_REPLICATED,
+            Code.COMMITS_LOST,
             Code.TOO_MANY_TOMBSTONES);
 
     private final EntityRows rows;

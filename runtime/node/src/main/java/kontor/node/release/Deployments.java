@@ -24,6 +24,7 @@ import kontor.kernel.release.ChangeReport;
 import kontor.kernel.release.StoredPast;
 import kontor.kernel.run.Databases;
 import kontor.kernel.run.Provisions;
+import kontor.node.Businesses;
 import kontor.node.config.NodeConfig;
 import kontor.node.whatif.NodeForecasts;
 import kontor.node.whatif.Production;
@@ -122,6 +123,11 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     public LiveModel live() {
         return live;
+    }
+
+    /** Returns the businesses of the release that runs, which another node may have deployed. */
+    public Businesses businesses() {
+        return running.release().businesses;
     }
 
     /** Returns the report on the node's first release. */

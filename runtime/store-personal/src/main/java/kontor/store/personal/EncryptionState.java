@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
@@ -13,6 +14,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.journal.CommitWatch;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,16 @@ final class EncryptionState {
     EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode, @Nullable KeyMirror mirror) {
         this.store = store;
         this.ofNode = ofNode;
-        this.keys = new KeyCache(settings, store.plain(), store.shared(), ofNode, mirror);
+        this.keys = new KeyCache(
+                ofNode ? watched(settings, store) : settings, store.plain(), store.shared(), ofNode, mirror);
         begin(false);
+    }
+
+    private static PersonalSettings watched(PersonalSettings settings, JournalStore store) {
+        var database = settings.database();
+        return database == null
+                ? settings
+                : new PersonalSettings(settings.keys(), settings.masterKeys(), database.watchedBy(store.commits()));
     }
 
     private void begin(boolean isWanted) {
@@ -53,6 +63,24 @@ final class EncryptionState {
     @Nullable
     Model model() {
         return model;
+    }
+
+    /** Returns the watch over both the store and the keys. */
+    CommitWatch commits() {
+        return new CommitWatch() {
+            @Override
+            public CompletionStage<String> lost() {
+                return store.commits().lost().applyToEither(keys.lost(), Function.identity());
+            }
+
+            @Override
+            public void check() {
+                store.commits().check();
+                if (seals != null) {
+                    keys.stored().commits().check();
+                }
+            }
+        };
     }
 
     KeyCache keys() {
@@ -87,7 +115,7 @@ final class EncryptionState {
         var writes = isAlone ? new ShardWriteQueue(store) : writesOf(shard);
         var done = writes.write(write, runs -> {
             keys.requireLease();
-            return new WriteSealer(current, newest, store, runs);
+            return keys.encrypting(() -> new WriteSealer(current, newest, store, runs).seal(write));
         });
         if (isAlone) {
             creates.add(writes);

@@ -8,13 +8,16 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -35,6 +38,9 @@ final class KeyCache implements AutoCloseable {
     private static final int MAX_CACHED = 20_000;
     private static final int CHECKED_AT_ONCE = 1_000;
 
+    /** Whether a key was used within {@link #encrypting}. */
+    private static final ScopedValue<AtomicBoolean> USED = ScopedValue.newInstance();
+
     private final PersonalSettings settings;
     private final boolean clustered;
     private final boolean ofNode;
@@ -49,6 +55,7 @@ final class KeyCache implements AutoCloseable {
     private final Queue<String> unreported = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong erasures = new AtomicLong();
+    private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final Map<String, Aead> cache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -140,9 +147,15 @@ final class KeyCache implements AutoCloseable {
         var open = stored;
         if (open == null) {
             open = PersonKeys.open(settings, registry.folder(), ofNode, mirror == null ? _ -> {} : mirror::expect);
+            var _ = open.commits().lost().thenAccept(lost::complete);
             stored = open;
         }
         return open;
+    }
+
+    /** Completes with a description when a database of the keys alone has lost commits. */
+    CompletionStage<String> lost() {
+        return lost;
     }
 
     /** Returns why keys cannot be written, or null if they can. */
@@ -157,6 +170,7 @@ final class KeyCache implements AutoCloseable {
             renew();
             // The node that began an erasure may have died.
             finishDestroying();
+            stored().commits().check();
         } catch (RuntimeException e) {
             LOG.debug("the list of destroyed keys could not be read or applied; this is retried", e);
         }
@@ -184,7 +198,26 @@ final class KeyCache implements AutoCloseable {
     /** Returns a key that is on disk, creating it if necessary, or null if it is destroyed. */
     @Nullable
     Aead forWriting(String name) {
-        return key(name, stored()::findOrCreate);
+        var key = key(name, stored()::findOrCreate);
+        if (USED.isBound()) {
+            USED.get().set(true);
+        } else {
+            stored().requireNoLoss();
+        }
+        return key;
+    }
+
+    /**
+     * Runs work that may use keys {@link #forWriting}, and then checks once for all of them that their database has not lost them. The
+     * store cannot notice that if it is in another database.
+     */
+    <T> T encrypting(Supplier<T> work) {
+        var used = new AtomicBoolean();
+        var result = ScopedValue.where(USED, used).call(work::get);
+        if (used.get()) {
+            stored().requireNoLoss();
+        }
+        return result;
     }
 
     private @Nullable Aead key(String name, Function<String, @Nullable Aead> load) {
@@ -233,6 +266,9 @@ final class KeyCache implements AutoCloseable {
 
     // The store and its keys were both restored by other means, to a moment before this erasure.
     private void forgetAgain(String name) {
+        LOG.warn(
+                "the backup records the erasure of the key {}, which this store has lost; the key is destroyed again",
+                KeyFile.key(name).path());
         recordForgotten(name);
         destroy(name);
     }
@@ -287,8 +323,18 @@ final class KeyCache implements AutoCloseable {
         }
         var open = stored;
         if (open != null) {
+            checkLastTime(open);
             open.close();
         }
         cache.clear();
+    }
+
+    // Only this process may still have the keys that their database has just lost.
+    private static void checkLastTime(PersonKeys keys) {
+        try {
+            keys.commits().check();
+        } catch (KontorException e) {
+            LOG.debug("the storage of the keys has refused the check for lost commits", e);
+        }
     }
 }

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.journal.CommitWatch;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +120,20 @@ final class PersonKeys implements AutoCloseable {
 
     boolean isDestroyed(String name) {
         return storage.has(KeyFile.tombstone(name));
+    }
+
+    CommitWatch commits() {
+        return storage.commits();
+    }
+
+    /** Refused with KON-3807 if the storage has lost keys that were read from it or written to it. */
+    void requireNoLoss() {
+        try {
+            commits().check();
+        } catch (KontorException e) {
+            trouble.record(e);
+            throw e;
+        }
     }
 
     /** Returns why keys cannot be written, or null if they can. */

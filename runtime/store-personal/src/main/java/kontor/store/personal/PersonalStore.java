@@ -41,6 +41,7 @@ import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import kontor.store.content.FileKeys;
+import kontor.store.journal.CommitWatch;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +129,11 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public void adopt(Collection<NounModel> nouns) {
         throw new UnsupportedOperationException("a store that encrypts adopts a whole model");
+    }
+
+    @Override
+    public CommitWatch commits() {
+        return encryption.commits();
     }
 
     @Override

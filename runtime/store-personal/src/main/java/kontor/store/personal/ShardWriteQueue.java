@@ -25,8 +25,8 @@ final class ShardWriteQueue {
         this.store = store;
     }
 
-    synchronized CompletionStage<Void> write(Write write, Function<Map<String, RunSealer>, WriteSealer> sealer) {
-        var done = last.thenRunAsync(() -> sealAndWrite(write, sealer.apply(runs)), Blocking.THREADS);
+    synchronized CompletionStage<Void> write(Write write, Function<Map<String, RunSealer>, Write> seal) {
+        var done = last.thenRunAsync(() -> store(write, seal.apply(runs)), Blocking.THREADS);
         // After a refused write, the sealers of its runs have seen data that the store does not have.
         last = done.handle((_, failure) -> failure != null).thenAccept(failed -> {
             if (failed) {
@@ -36,8 +36,8 @@ final class ShardWriteQueue {
         return done;
     }
 
-    private void sealAndWrite(Write write, WriteSealer sealer) {
-        Futures.await(store.write(sealer.seal(write)));
+    private void store(Write write, Write sealed) {
+        Futures.await(store.write(sealed));
         if (runs.size() > MAX_RUNS) {
             runs.clear();
         }

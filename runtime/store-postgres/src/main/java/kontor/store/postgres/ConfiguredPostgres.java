@@ -83,6 +83,7 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
         try (var database = new Database(settings, "doctor", 1)) {
             return database.read(session -> {
                 var checks = new ArrayList<>(new ServerChecks(session, settings).examine(site.shards()));
+                checks.addAll(Sequences.examine(session));
                 checks.add(ReportViews.examine(session, settings));
                 return checks;
             });

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A pool of connections to the store's schema. Work blocks, and is refused with the codes of {@link Failures}. */
 final class Database implements AutoCloseable {
-    /** Makes the transaction's commit wait for the disk and for synchronous standbys, whatever the server's default is. */
-    static final String DURABLY = "SELECT set_config('synchronous_commit', 'on', true)"
-            + " WHERE current_setting('synchronous_commit') IN ('off', 'local')";
+    /** Makes the commit wait for the disk and for synchronous standbys, and warn if it stops waiting, whatever the server's defaults are. */
+    private static final String DURABLY = "SELECT set_config('client_min_messages', 'warning', true),"
+            + " CASE WHEN current_setting('synchronous_commit') IN ('off', 'local')"
+            + " THEN set_config('synchronous_commit', 'on', true) END";
 
     // The server ends the transaction of a frozen node, whose locks others may be waiting for.
     private static final String WRITING = "BEGIN ISOLATION LEVEL READ COMMITTED;"
@@ -30,6 +31,7 @@ final class Database implements AutoCloseable {
 
     private final PostgresSettings settings;
     private final HikariDataSource pool;
+    private final CommitMarks marks;
 
     /** Work with a connection. */
     interface Work<T extends @Nullable Object> {
@@ -38,6 +40,12 @@ final class Database implements AutoCloseable {
 
     /** Connects once, so that a wrong address or password is refused at once, and then keeps up to so many connections. */
     Database(PostgresSettings settings, String purpose, int connections) {
+        this(settings, purpose, connections, new CommitMarks());
+    }
+
+    /** Creates a pool that shares its marks with another, so that neither writes once a commit of the other is lost. */
+    Database(PostgresSettings settings, String purpose, int connections, CommitMarks marks) {
+        this.marks = marks;
         this.settings = settings;
         var connector = new Connector(settings);
         try {
@@ -60,6 +68,10 @@ final class Database implements AutoCloseable {
         return settings;
     }
 
+    CommitMarks marks() {
+        return marks;
+    }
+
     /** Runs work in which each statement is a transaction of its own. */
     <T extends @Nullable Object> T read(Work<T> work) {
         try {
@@ -74,9 +86,10 @@ final class Database implements AutoCloseable {
         if (pool.isClosed()) {
             throw new KontorException(Code.STORE_CLOSED, "the store is closed");
         }
+        marks.refuseIfLost();
         try (var connection = pool.getConnection()) {
             try {
-                return work.with(new Session(connection, '"' + settings.schema() + '"'));
+                return explained(new Session(connection, '"' + settings.schema() + '"', marks), work);
             } catch (SQLException e) {
                 if (Set.of(Failures.READ_ONLY, Failures.OTHER_STORE).contains(Failures.state(e))) {
                     // The address may lead to the right server next time.
@@ -87,27 +100,46 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Runs reads that see one state of the database. */
-    <T extends @Nullable Object> T snapshot(Work<T> work) {
-        return read(session -> within(session, READING, work));
+    // A statement may be refused because a mark, a table or a column is lost.
+    private <T extends @Nullable Object> T explained(Session session, Work<T> work) throws SQLException {
+        try {
+            return work.with(session);
+        } catch (SQLException e) {
+            if (!Failures.isOutage(e) && !Failures.isLocked(e)) {
+                marks.check(session);
+            }
+            throw e;
+        }
     }
 
-    /** Runs work in one transaction, which is durable when this returns. After KON-3800 it may have been committed or not. */
+    /** Runs reads that see one state of the database. */
+    <T extends @Nullable Object> T snapshot(Work<T> work) {
+        return read(session -> within(session, READING, _ -> {
+            var result = work.with(session);
+            session.update("COMMIT");
+            return result;
+        }));
+    }
+
+    /** Runs work in one transaction, which is durable when this returns. After KON-3800 or KON-3806 it may have been committed or not. */
     <T extends @Nullable Object> T transaction(Work<T> work) {
         return read(session -> transaction(session, work));
     }
 
     static <T extends @Nullable Object> T transaction(Session session, Work<T> work) throws SQLException {
-        return within(session, WRITING, work);
+        return within(session, WRITING, _ -> {
+            var result = work.with(session);
+            var _ = session.marks().commit(session, Sql.of(), _ -> true);
+            return result;
+        });
     }
 
     /** Runs statements as one durable transaction in one round trip, and returns the rows of the last that has a result. */
     static <T> List<T> atomically(Session session, List<Sql> statements, Session.Reader<T> reader) throws SQLException {
         var parts = new ArrayList<Object>(List.of("BEGIN ISOLATION LEVEL READ COMMITTED;" + DURABLY + ";"));
         statements.forEach(statement -> parts.addAll(List.of(statement, ";")));
-        parts.add("COMMIT");
         try {
-            return session.query(Sql.of(parts.toArray()), reader);
+            return session.marks().commit(session, Sql.of(parts.toArray()), reader);
         } catch (SQLException | RuntimeException | Error e) {
             rollBack(session.connection(), e);
             throw e;
@@ -122,9 +154,7 @@ final class Database implements AutoCloseable {
             throws SQLException {
         try {
             session.update(begin);
-            var result = work.with(session);
-            session.update("COMMIT");
-            return result;
+            return work.with(session);
         } catch (SQLException | RuntimeException | Error e) {
             rollBack(session.connection(), e);
             throw e;
@@ -132,7 +162,7 @@ final class Database implements AutoCloseable {
     }
 
     /** Ends a transaction that has failed, so that the connection can be used again. */
-    static void rollBack(Connection connection, Throwable failure) {
+    private static void rollBack(Connection connection, Throwable failure) {
         try (var statement = connection.createStatement()) {
             statement.execute("ROLLBACK");
         } catch (SQLException e) {

@@ -15,21 +15,24 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The shards that this node owns, and their rows in the table {@code shard}. Each transaction adds 1 to the {@code commits} of its shards,
  * provided that epoch and count are what this node knows. That is the fence, and it tells whether a commit without an answer took effect.
  */
 final class Epochs {
-    private static final Logger LOG = LoggerFactory.getLogger(Epochs.class);
+
     private static final String COLUMNS = "shard, epoch, commits, sequence, written_by";
 
     private final Map<Integer, Owned> owned = new ConcurrentHashMap<>();
     private final Set<Integer> everOwned = new HashSet<>();
+    private final Runnable onLostCommits;
 
     private record Owned(int shard, long epoch, long commits, Head head) {}
+
+    Epochs(Runnable onLostCommits) {
+        this.onLostCommits = onLostCommits;
+    }
 
     boolean owns(int shard, long epoch) {
         var known = owned.get(shard);
@@ -99,10 +102,8 @@ final class Epochs {
     private void adopt(Owned row, long commitsFound) {
         owned.computeIfPresent(row.shard(), (_, known) -> {
             if (row.epoch() < known.epoch() || (row.epoch() == known.epoch() && commitsFound < known.commits())) {
-                LOG.error(
-                        "PostgreSQL has lost commits of shard {}, as when an asynchronous standby is promoted or a backup"
-                                + " is restored; the shard starts again from what is there",
-                        row.shard());
+                // A restore of only some tables leaves the marks as they are.
+                onLostCommits.run();
                 return null;
             }
             return row.epoch() == known.epoch() ? row : null;

@@ -2,17 +2,22 @@ package kontor.store.postgres;
 
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.postgresql.util.PSQLWarning;
 
 /** Turns the errors of PostgreSQL and its driver into refusals that name the cause. */
 final class Failures {
     static final String NO_RIGHT = "42501";
     /** A state of our own: the schema does not hold the expected store. */
     static final String OTHER_STORE = "KN001";
+
+    /** A state of our own: a transaction is committed on the primary, and its synchronous standby may lack it. */
+    static final String NOT_REPLICATED = "KN002";
 
     static final String READ_ONLY = "25006";
 
@@ -44,6 +49,10 @@ final class Failures {
                         + ", or have CREATE on the database in order to make it";
             case POSTGRES_READ_ONLY ->
                 server + " is a standby or read-only (" + said + "); name the primary in the URL";
+            case COMMIT_NOT_REPLICATED ->
+                server + " has stopped waiting for its synchronous standby (" + said
+                        + "), so the commit is not acknowledged; bring the standby back, or remove it from"
+                        + " synchronous_standby_names";
             case DISK_FULL -> "the disk of " + server + " is full (" + said + "); free some space";
             case READ_TOO_SLOW -> server + " has cancelled a statement (" + said + ")";
             case WRITE_TOO_LARGE -> "a value is too large for " + server + " (" + said + ")";
@@ -54,6 +63,17 @@ final class Failures {
 
     static String state(SQLException failure) {
         return Objects.requireNonNullElse(failure.getSQLState(), "08000");
+    }
+
+    /** Throws if a statement's wait for the synchronous standby was cancelled, which PostgreSQL reports as success with a warning. */
+    static void refuseUnreplicated(Statement statement) throws SQLException {
+        for (var warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+            // The text is translated, and the state is that of any warning.
+            var said = warning instanceof PSQLWarning own ? own.getServerErrorMessage() : null;
+            if (said != null && "SyncRepWaitForLSN".equals(said.getRoutine())) {
+                throw new SQLException(said.getMessage(), NOT_REPLICATED);
+            }
+        }
     }
 
     /** Whether a transaction has failed, and was not committed, because it had to wait for another. */
@@ -76,13 +96,14 @@ final class Failures {
         var state = state(failure);
         return failure instanceof SQLTransientConnectionException
                 || state.matches("(08|25|28|3D|53|57|58).*")
-                || Set.of(NO_RIGHT, OTHER_STORE).contains(state);
+                || Set.of(NO_RIGHT, OTHER_STORE, NOT_REPLICATED).contains(state);
     }
 
     private static Code code(String state, String said) {
         return switch (state) {
             case "28000", "28P01", "3D000", "08004" -> Code.POSTGRES_REFUSES_LOGIN;
             case OTHER_STORE -> Code.SCHEMA_OF_ANOTHER;
+            case NOT_REPLICATED -> Code.COMMIT_NOT_REPLICATED;
             case NO_RIGHT -> Code.POSTGRES_RIGHT_MISSING;
             case READ_ONLY -> Code.POSTGRES_READ_ONLY;
             case "53100" -> Code.DISK_FULL;

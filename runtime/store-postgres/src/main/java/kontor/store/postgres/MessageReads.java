@@ -69,14 +69,36 @@ final class MessageReads {
                 });
     }
 
-    /** Returns each of the messages with its runs, in the same order. */
+    /** Returns each of the messages with its runs, in the same order. They are confirmed, since a duplicate is acknowledged from them. */
     static List<Optional<LoggedMessage>> logged(Session session, List<Identity> messages) throws SQLException {
+        var found = session.marks().confirmed(session, writers -> {
+            var read = withRuns(session, byIdentity(session, messages).values());
+            writersOf(session, read).forEach(writers::accept);
+            return read;
+        });
         var logged = new HashMap<Identity, LoggedMessage>();
-        withRuns(session, byIdentity(session, messages).values())
-                .forEach(one -> logged.put(Identity.of(one.message()), one));
+        found.forEach(one -> logged.put(Identity.of(one.message()), one));
         return messages.stream()
                 .map(one -> Optional.ofNullable(logged.get(one)))
                 .toList();
+    }
+
+    // Of the runs, only those that have ended give the sender an outcome.
+    private static List<Long> writersOf(Session session, List<LoggedMessage> messages) throws SQLException {
+        if (messages.isEmpty()) {
+            return List.of();
+        }
+        var ended = messages.stream()
+                .flatMap(one -> one.runs().stream())
+                .filter(run -> run.state().ended())
+                .map(RunBrief::id)
+                .toList();
+        var sql = Sql.of(
+                "SELECT " + CommitMark.WRITER + " FROM {schema}.message WHERE position = ANY(",
+                Sql.value(messages.stream().mapToLong(LoggedMessage::position).toArray()),
+                ") UNION ALL SELECT " + CommitMark.WRITER + " FROM {schema}.run WHERE id",
+                Session.anyOf(ended));
+        return session.indexed(sql, row -> row.getLong(1));
     }
 
     static Optional<LoggedMessage> first(Session session, String id) throws SQLException {

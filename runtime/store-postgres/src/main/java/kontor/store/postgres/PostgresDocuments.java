@@ -80,20 +80,36 @@ record PostgresDocuments(Reads reads) implements Documents {
     public CompletionStage<List<Entry>> scan(Table table, String name, long from, long to, int limit) {
         boolean isSnapshot = table == Table.SNAPSHOTS;
         var sql = new Sql(
-                "SELECT sequence, time, writer, manifest, serializer, type, payload, meta_serializer, meta_type, meta"
-                        + " FROM {schema}.document" + RANGE + " ORDER BY sequence" + (isSnapshot ? " DESC" : "")
+                "SELECT sequence, time, writer, manifest, serializer, type, payload, meta_serializer, meta_type, meta, "
+                        + CommitMark.WRITER + " FROM {schema}.document" + RANGE + " ORDER BY sequence"
+                        + (isSnapshot ? " DESC" : "")
                         + " LIMIT ?",
                 List.of(isSnapshot, name, from, to, limit));
-        return reads.plain(session -> session.indexed(
-                sql,
-                row -> new Entry(
-                        name,
-                        row.getLong(1),
-                        row.getLong(2),
-                        Session.text(row, 3),
-                        Session.text(row, 4),
-                        packed(row, 5),
-                        row.getObject(8) == null ? null : packed(row, 8))));
+        return reads.plain(session -> {
+            var found = session.marks()
+                    .confirmed(
+                            session,
+                            writers -> session.indexed(sql, row -> {
+                                writers.accept(row.getLong(11));
+                                return entry(name, row);
+                            }));
+            // A caller that finds nothing newer goes on with the version that it remembers.
+            if (found.isEmpty()) {
+                session.marks().check(session);
+            }
+            return found;
+        });
+    }
+
+    private static Entry entry(String name, ResultSet row) throws SQLException {
+        return new Entry(
+                name,
+                row.getLong(1),
+                row.getLong(2),
+                Session.text(row, 3),
+                Session.text(row, 4),
+                packed(row, 5),
+                row.getObject(8) == null ? null : packed(row, 8));
     }
 
     private static Packed packed(ResultSet row, int column) throws SQLException {
@@ -109,8 +125,9 @@ record PostgresDocuments(Reads reads) implements Documents {
 
     @Override
     public CompletionStage<Long> highest(String name) {
-        return reads.plain(session -> session.first(
-                        "SELECT highest FROM {schema}.document_name WHERE name = ?", row -> row.getLong(1), name)
+        var sql = "SELECT highest, " + CommitMark.WRITER + " FROM {schema}.document_name WHERE name = ?";
+        return reads.plain(session -> session.marks()
+                .confirmedRow(session, sql, row -> row.getLong(1), name)
                 .orElse(0L));
     }
 

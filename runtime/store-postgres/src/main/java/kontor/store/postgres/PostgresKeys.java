@@ -1,6 +1,6 @@
 package kontor.store.postgres;
 
-import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -10,20 +10,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.journal.CommitWatch;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
 import kontor.store.spi.StoreOptions;
+import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps the persons' keys in tables, next to a store or in a database of their own. A row without a key is a tombstone. */
 final class PostgresKeys implements KeyStorage {
-    private static final int FORMAT = 1;
+
     /** Shards create keys at the same time, and PostgreSQL syncs their commits together. */
     static final int CONNECTIONS = 8;
 
-    private static final String TABLES = """
-            CREATE TABLE {schema}.person_keys_root(one boolean PRIMARY KEY DEFAULT true CHECK (one), format int NOT NULL, root bytea NOT NULL);
-            CREATE TABLE {schema}.person_keys(name text COLLATE "C" PRIMARY KEY, key bytea);
-            CREATE TABLE {schema}.person_keys_links(person text COLLATE "C", message text COLLATE "C", PRIMARY KEY (person, message))""";
+    private static final Duration UNSAMPLE_PAUSE = Duration.ofMinutes(1);
 
     private static final String UNDESTROYED = """
             SELECT given FROM unnest(?::text[]) given
@@ -34,13 +34,31 @@ final class PostgresKeys implements KeyStorage {
     private final In place;
     private final Database database;
     private final Consumer<KeyFile> creating;
+    private final RecentKeys recent;
+    /** When to try again to remove the keys from the statistics, after a lock was in the way. */
+    private volatile @Nullable Long unsampleAt;
 
     /**
      * The storage in a schema.
      *
      * @param isSeparate whether it is named by {@code personal.postgres} rather than {@code store.postgres}
+     * @param ofStore the marks of the node's store, if that is in the same schema
      */
-    record In(PostgresSettings settings, boolean isSeparate) implements Configured {
+    record In(
+            PostgresSettings settings,
+            boolean isSeparate,
+            @Nullable CommitMarks ofStore) implements Configured {
+        In(PostgresSettings settings, boolean isSeparate) {
+            this(settings, isSeparate, null);
+        }
+
+        @Override
+        public Configured watchedBy(CommitWatch store) {
+            return !isSeparate && store instanceof CommitMarks marks && marks.watches(settings)
+                    ? new In(settings, false, marks)
+                    : this;
+        }
+
         @Override
         public String address() {
             return "the tables person_keys* in " + settings.place();
@@ -48,8 +66,9 @@ final class PostgresKeys implements KeyStorage {
 
         @Override
         public KeyStorage open(Consumer<KeyFile> creating) {
+            var marks = ofStore == null ? new CommitMarks() : ofStore;
             return new PostgresKeys(
-                    this, naming(isSeparate, () -> new Database(settings, "keys", CONNECTIONS)), creating);
+                    this, naming(isSeparate, () -> new Database(settings, "keys", CONNECTIONS, marks)), creating);
         }
     }
 
@@ -57,6 +76,7 @@ final class PostgresKeys implements KeyStorage {
         this.place = place;
         this.database = database;
         this.creating = creating;
+        this.recent = new RecentKeys(place.settings().schema());
     }
 
     /** Reads {@code kontor.personal.postgres}. */
@@ -88,26 +108,34 @@ final class PostgresKeys implements KeyStorage {
 
     @Override
     public void prepare() {
-        read(connected -> Database.transaction(connected, session -> {
-            Tables.lock(session);
-            if (!exists(session)) {
-                // IF NOT EXISTS would need the right to create schemas.
-                if (session.first("SELECT FROM pg_namespace WHERE nspname = ?", _ -> true, schema())
-                        .isEmpty()) {
-                    session.update("CREATE SCHEMA {schema}");
-                }
-                session.update(TABLES);
+        var _ = read(session -> Database.transaction(session, _ -> {
+            if (KeyTables.create(session, schema())) {
+                recent.created(session);
             }
             return true;
         }));
     }
 
-    private boolean exists(Session session) throws SQLException {
-        return session.first(
-                        "SELECT FROM pg_tables WHERE schemaname = ? AND tablename = 'person_keys_root'",
-                        _ -> true,
-                        schema())
-                .isPresent();
+    // A role that may no longer change the tables can still use them.
+    private void watch() {
+        if (!database.marks().watches(place.settings())
+                && Adjustments.attempt(
+                        database,
+                        "the table commit_mark is not created, so lost commits of keys are not noticed",
+                        CommitMarks::prepare)) {
+            database.marks().watch(database, recent);
+        }
+    }
+
+    private void unsample(Duration untilRetry) {
+        unsampleAt = Adjustments.unsample(database, "person_keys", "key", "bytea")
+                ? null
+                : System.nanoTime() + untilRetry.toNanos();
+    }
+
+    @Override
+    public CommitWatch commits() {
+        return place.ofStore() == null ? database.marks() : CommitWatch.NONE;
     }
 
     private String schema() {
@@ -116,8 +144,9 @@ final class PostgresKeys implements KeyStorage {
 
     @Override
     public Optional<byte[]> root() {
-        return read(session -> exists(session)
-                ? session.first("SELECT format, root FROM {schema}.person_keys_root", row -> {
+        var sql = "SELECT format, root, " + CommitMark.WRITER + " FROM {schema}.person_keys_root";
+        return read(session -> KeyTables.exist(session, schema())
+                ? session.marks().confirmedRow(session, sql, row -> {
                     requireFormat(row.getInt(1));
                     return row.getBytes(2);
                 })
@@ -125,26 +154,34 @@ final class PostgresKeys implements KeyStorage {
     }
 
     private void requireFormat(int format) {
-        if (format > FORMAT) {
+        if (format > KeyTables.FORMAT) {
             throw new KontorException(
                     Code.KEY_FOLDER_UNUSABLE,
-                    place.address() + " have the format " + format + ", and this release reads up to " + FORMAT
-                            + "; use a newer release");
+                    place.address() + " have the format " + format + ", and this release reads up to "
+                            + KeyTables.FORMAT + "; use a newer release");
         }
     }
 
     @Override
     public byte[] addRoot(byte[] root) {
-        return root().orElseGet(() -> {
+        if (root().isEmpty()) {
             prepare();
-            change("INSERT INTO {schema}.person_keys_root VALUES (true, ?, ?) ON CONFLICT DO NOTHING", FORMAT, root);
-            return root().orElseThrow();
-        });
+            change(
+                    "INSERT INTO {schema}.person_keys_root VALUES (true, ?, ?) ON CONFLICT DO NOTHING",
+                    KeyTables.FORMAT,
+                    root);
+        }
+        watch();
+        unsample(Duration.ZERO);
+        var stored = root().orElseThrow();
+        recent.root(stored);
+        return stored;
     }
 
     @Override
     public void replaceRoot(byte[] root) {
         change("UPDATE {schema}.person_keys_root SET root = ?", (Object) root);
+        recent.root(root);
     }
 
     @Override
@@ -153,11 +190,14 @@ final class PostgresKeys implements KeyStorage {
             case KEY -> find(file.name()).isPresent();
             case TOMBSTONE -> row(file.name()).filter(Optional::isEmpty).isPresent();
             case LINK ->
-                read(session -> session.first(
-                                "SELECT FROM {schema}.person_keys_links WHERE person = ? AND message = ?",
-                                _ -> true,
-                                file.name(),
-                                file.message()))
+                read(session -> session.marks()
+                                .confirmedRow(
+                                        session,
+                                        "SELECT " + CommitMark.WRITER
+                                                + " FROM {schema}.person_keys_links WHERE person = ? AND message = ?",
+                                        _ -> true,
+                                        file.name(),
+                                        file.message()))
                         .isPresent();
         };
     }
@@ -169,10 +209,12 @@ final class PostgresKeys implements KeyStorage {
 
     /** Returns the row of a name, if it has one, as its key. */
     private Optional<Optional<byte[]>> row(String name) {
-        return read(session -> session.first(
-                "SELECT key FROM {schema}.person_keys WHERE name = ?",
-                row -> Optional.ofNullable(row.getBytes(1)),
-                name));
+        return read(session -> session.marks()
+                .confirmedRow(
+                        session,
+                        "SELECT key, " + CommitMark.WRITER + " FROM {schema}.person_keys WHERE name = ?",
+                        row -> Optional.ofNullable(row.getBytes(1)),
+                        name));
     }
 
     @Override
@@ -180,9 +222,11 @@ final class PostgresKeys implements KeyStorage {
         return row(name).orElseGet(() -> {
             var key = fresh.get();
             creating.accept(KeyFile.key(name));
-            return change("INSERT INTO {schema}.person_keys VALUES (?, ?) ON CONFLICT DO NOTHING", name, key) == 1
-                    ? Optional.of(key)
-                    : find(name);
+            if (change("INSERT INTO {schema}.person_keys VALUES (?, ?) ON CONFLICT DO NOTHING", name, key) == 0) {
+                return find(name);
+            }
+            remember(KeyFile.key(name), key);
+            return Optional.of(key);
         });
     }
 
@@ -193,6 +237,12 @@ final class PostgresKeys implements KeyStorage {
             change(
                     "INSERT INTO {schema}.person_keys VALUES (?, NULL) ON CONFLICT (name) DO UPDATE SET key = NULL",
                     name);
+            remember(KeyFile.tombstone(name), new byte[0]);
+        }
+        recent.drop(List.of(name));
+        var due = unsampleAt;
+        if (due != null && System.nanoTime() - due >= 0) {
+            unsample(UNSAMPLE_PAUSE);
         }
     }
 
@@ -200,6 +250,7 @@ final class PostgresKeys implements KeyStorage {
     public void link(String person, String message) {
         creating.accept(KeyFile.link(person, message));
         change("INSERT INTO {schema}.person_keys_links VALUES (?, ?) ON CONFLICT DO NOTHING", person, message);
+        remember(KeyFile.link(person, message), new byte[0]);
     }
 
     @Override
@@ -210,6 +261,7 @@ final class PostgresKeys implements KeyStorage {
 
     @Override
     public Collection<String> undestroyed(Collection<String> names) {
+        recent.drop(names);
         return read(
                 session -> session.query(UNDESTROYED, row -> row.getString(1), (Object) names.toArray(String[]::new)));
     }
@@ -239,18 +291,15 @@ final class PostgresKeys implements KeyStorage {
 
     /** Commits one statement durably, in one round trip, and returns the number of rows that it has changed. */
     private int change(String sql, Object... values) {
-        return read(session -> {
-            try (var statement = session.prepare(
-                    "BEGIN ISOLATION LEVEL READ COMMITTED; " + Database.DURABLY + "; " + sql + "; COMMIT", values)) {
-                statement.execute();
-                statement.getMoreResults();
-                statement.getMoreResults();
-                return statement.getUpdateCount();
-            } catch (SQLException e) {
-                Database.rollBack(session.connection(), e);
-                throw e;
-            }
-        });
+        var statement = new Sql(sql + " RETURNING true", List.of(values));
+        return read(session -> Database.atomically(session, List.of(statement), _ -> true))
+                .size();
+    }
+
+    private void remember(KeyFile file, byte[] content) {
+        if (place.ofStore() == null) {
+            recent.add(file, content);
+        }
     }
 
     @Override

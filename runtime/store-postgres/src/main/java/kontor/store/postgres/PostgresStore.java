@@ -8,6 +8,8 @@ import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Store;
+import kontor.sdk.spi.Code;
+import kontor.store.journal.CommitWatch;
 import kontor.store.spi.Documents;
 import kontor.store.spi.NodeStore;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,11 @@ final class PostgresStore extends NodeStore {
         var database = new Database(settings, "reads", settings.connections());
         try {
             var marker = mayChange ? Tables.create(database, shards) : Tables.require(database, shards);
+            if (mayChange) {
+                Sequences.raise(database);
+                Adjustments.ofStore(database);
+                database.marks().watch(database, marker);
+            }
             var nouns = new Catalog(database, mayChange);
             var figures = new Figures(meters);
             var reads = new Reads(database, figures, Integer.MAX_VALUE);
@@ -85,6 +92,11 @@ final class PostgresStore extends NodeStore {
     @Override
     protected Documents documents() {
         return new PostgresDocuments(reads);
+    }
+
+    @Override
+    public CommitWatch commits() {
+        return reads.database().marks();
     }
 
     @Override
@@ -111,6 +123,10 @@ final class PostgresStore extends NodeStore {
 
     @Override
     public @Nullable String trouble() {
+        var loss = commits().lost().toCompletableFuture();
+        if (loss.isDone()) {
+            return Code.COMMITS_LOST + " " + loss.resultNow();
+        }
         var trouble = figures.trouble();
         return trouble == null ? null : trouble + "; writes wait, and nothing that was acknowledged is lost";
     }

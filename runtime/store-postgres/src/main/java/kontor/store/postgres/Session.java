@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A connection for one piece of work. In a statement, {@code {schema}} stands for the store's schema: nothing relies on a search path,
  * or on any other state of a session. A {@code String} parameter is {@linkplain Texts escaped}, and {@link #text} reads it back.
  */
-record Session(Connection connection, String quotedSchema) {
+record Session(Connection connection, String quotedSchema, CommitMarks marks) {
     // JIT would take the cost that disables a kind of scan for a reason to compile.
     private static final String INDEXED =
             "SELECT set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true);";
@@ -31,6 +31,16 @@ record Session(Connection connection, String quotedSchema) {
         T read(ResultSet row) throws SQLException;
     }
 
+    /** Converts the results of those statements that have one. */
+    interface Results<T> {
+        T read(List<ResultSet> results) throws SQLException;
+    }
+
+    /** Creates a session whose transactions leave no marks. */
+    Session(Connection connection, String quotedSchema) {
+        this(connection, quotedSchema, new CommitMarks());
+    }
+
     /** Returns the text in a column that is not NULL. */
     static String text(ResultSet row, int column) throws SQLException {
         return Texts.unescape(row.getString(column));
@@ -38,19 +48,36 @@ record Session(Connection connection, String quotedSchema) {
 
     /** Runs one or more statements in one round trip, and returns the rows of the last that has a result. */
     <T> List<T> query(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+        return results(sql, values, results -> last(results, reader));
+    }
+
+    /** Runs one or more statements in one round trip. */
+    <T> T results(Sql sql, Results<T> reader) throws SQLException {
+        return results(sql.text(), untyped(sql), reader);
+    }
+
+    private <T> T results(String sql, @Nullable Object[] values, Results<T> reader) throws SQLException {
         try (var statement = prepare(sql, values)) {
-            ResultSet last = null;
+            var results = new ArrayList<ResultSet>();
             for (var hasRows = statement.execute();
                     hasRows || statement.getUpdateCount() >= 0;
                     hasRows = statement.getMoreResults(Statement.KEEP_CURRENT_RESULT)) {
-                last = hasRows ? statement.getResultSet() : last;
+                if (hasRows) {
+                    results.add(statement.getResultSet());
+                }
             }
-            var found = new ArrayList<T>();
-            while (last != null && last.next()) {
-                found.add(reader.read(last));
-            }
-            return found;
+            Failures.refuseUnreplicated(statement);
+            return reader.read(results);
         }
+    }
+
+    /** Returns the rows of the last result, if there is one. */
+    static <T> List<T> last(List<ResultSet> results, Reader<T> reader) throws SQLException {
+        var found = new ArrayList<T>();
+        while (!results.isEmpty() && results.getLast().next()) {
+            found.add(reader.read(results.getLast()));
+        }
+        return found;
     }
 
     /** Binds texts without a type, so that they take that of what they are compared with. */
@@ -108,6 +135,7 @@ record Session(Connection connection, String quotedSchema) {
     int update(String sql, @Nullable Object... values) throws SQLException {
         try (var statement = prepare(sql, values)) {
             statement.execute();
+            Failures.refuseUnreplicated(statement);
             return statement.getUpdateCount();
         }
     }

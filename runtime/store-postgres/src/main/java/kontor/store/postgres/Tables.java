@@ -91,7 +91,13 @@ final class Tables {
     static final List<String> ALL = List.of(SHARDS, MESSAGES, ENTITIES, DOCUMENTS, PostgresRoster.TABLE, SINCE_2);
 
     /** The row of the table {@code store}. */
-    record Marker(int format, int shards, String id) {
+    record Marker(int format, int shards, String id) implements CommitMarks.Origin {
+        @Override
+        public void requireWhole(Session session) throws SQLException {
+            check(session);
+            requirePrimaryKeys(session, "shard", "slot", "message", "run", "step", "event", "document", "vector");
+        }
+
         /** Throws unless the address still leads to this store, on a server that takes writes. Returns true. */
         boolean check(Session session) throws SQLException {
             if (!read(session).id().equals(id)) {
@@ -121,6 +127,7 @@ final class Tables {
             if (marker.format() < FORMAT) {
                 marker = migrate(session);
             }
+            CommitMarks.prepare(session);
             checks.undurable().ifPresent(LoggerFactory.getLogger(Tables.class)::warn);
             return marker;
         });
@@ -145,6 +152,7 @@ final class Tables {
         lock(session);
         if (read(session).format() < FORMAT) {
             session.update(SINCE_2);
+            Adjustments.identifyStore(session);
             session.update("UPDATE {schema}.store SET format = ?", FORMAT);
         }
         return read(session);
@@ -211,6 +219,17 @@ final class Tables {
                             + marker.shards());
         }
         return marker;
+    }
+
+    /** Throws unless these tables have their primary keys, which {@code pg_restore} adds when it has loaded the rows. */
+    static void requirePrimaryKeys(Session session, String... tables) throws SQLException {
+        var lacking = session.first("""
+                SELECT name FROM unnest(?::text[]) name
+                WHERE NOT EXISTS (SELECT FROM pg_index WHERE indrelid = to_regclass('{schema}.' || name) AND indisprimary)""", row -> row.getString(1), (Object) tables);
+        if (lacking.isPresent()) {
+            throw new SQLException(
+                    "its table " + lacking.get() + " is missing, or is being restored", Failures.OTHER_STORE);
+        }
     }
 
     /** Waits until no other transaction changes the schema's tables, and keeps them out until this one ends. */

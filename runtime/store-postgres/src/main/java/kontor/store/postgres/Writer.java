@@ -32,7 +32,7 @@ final class Writer implements ShardWrites, AutoCloseable {
     private final Tables.Marker store;
     private final Figures figures;
     private final WriteQueue queue;
-    private final Epochs epochs = new Epochs();
+    private final Epochs epochs;
     private final PackedBodies bodies = new PackedBodies();
     private final Thread thread =
             Thread.ofPlatform().daemon().name("kontor-postgres-writer").unstarted(this::run);
@@ -40,7 +40,8 @@ final class Writer implements ShardWrites, AutoCloseable {
 
     Writer(Reads reads, Catalog nouns, Tables.Marker store, Figures figures) {
         var settings = reads.database().settings();
-        this.database = new Database(settings, "writer", 1);
+        this.database = new Database(settings, "writer", 1, reads.database().marks());
+        this.epochs = new Epochs(database.marks()::lose);
         this.reads = reads;
         this.nouns = nouns;
         this.store = store;
@@ -129,7 +130,7 @@ final class Writer implements ShardWrites, AutoCloseable {
     private boolean probe() {
         queue.refuseIfClosed();
         try {
-            return ask(store::check);
+            return ask(session -> store.check(session) && database.marks().check(session));
         } catch (SQLException e) {
             note(e);
             return false;

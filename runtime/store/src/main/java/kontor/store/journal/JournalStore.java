@@ -27,6 +27,11 @@ public interface JournalStore extends Store, AutoCloseable {
         return true;
     }
 
+    /** Returns the watch for commits that the store's database loses while the store is open. */
+    default CommitWatch commits() {
+        return CommitWatch.NONE;
+    }
+
     /** Completes when every write submitted so far is durable or refused. */
     CompletionStage<Void> settled();
 

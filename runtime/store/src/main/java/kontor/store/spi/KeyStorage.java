@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kontor.store.journal.CommitWatch;
 
 /**
  * Keeps the persons' keys, as bytes that it does not understand. A destroyed key leaves a tombstone, so a key that is merely missing is
@@ -20,6 +21,11 @@ public interface KeyStorage extends AutoCloseable {
 
         /** Opens the storage without changing it. It tells {@code creating} of each key, tombstone and link before that exists. */
         KeyStorage open(Consumer<KeyFile> creating);
+
+        /** Returns this storage for the node of a store. If it is in the store's database, the store's watch covers it. */
+        default Configured watchedBy(CommitWatch store) {
+            return this;
+        }
     }
 
     /** Makes an empty storage, unless it exists. */
@@ -35,6 +41,11 @@ public interface KeyStorage extends AutoCloseable {
 
     /** Refuses (KON-3603) a storage that has gone, if it would then pass for an empty one. */
     default void requirePresent() {}
+
+    /** Returns the watch for lost commits, unless that of the store covers this storage. */
+    default CommitWatch commits() {
+        return CommitWatch.NONE;
+    }
 
     boolean has(KeyFile file);
 
