@@ -19,7 +19,8 @@ record CommitMark(UUID row, long number, long transaction, long unseenFrom, Set<
     /** The columns that {@link #read} takes. */
     static final String COLUMNS = "id, number, pg_current_xact_id()::text, pg_current_snapshot()::text";
 
-    private static final String NEXT = "pg_snapshot_xmax(pg_current_snapshot())::text::bigint";
+    /** The expression for the next transaction of the server. */
+    static final String NEXT = "pg_snapshot_xmax(pg_current_snapshot())::text::bigint";
     /** The expression for the transaction that has written a row. A row has only the lower 32 bits of its id. */
     static final String WRITER = "(" + NEXT + " - ((" + NEXT + " - xmin::text::bigint) & 4294967295))";
 

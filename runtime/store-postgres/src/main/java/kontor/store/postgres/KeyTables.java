@@ -22,11 +22,11 @@ final class KeyTables {
                 .isPresent();
     }
 
-    /** Creates the tables unless they exist, and returns whether it did. It needs a transaction. */
-    static boolean create(Session session, String schema) throws SQLException {
+    /** Creates the tables unless they exist. It needs a transaction. */
+    static void create(Session session, String schema) throws SQLException {
         Tables.lock(session);
         if (exist(session, schema)) {
-            return false;
+            return;
         }
         // IF NOT EXISTS would need the right to create schemas.
         if (session.first("SELECT FROM pg_namespace WHERE nspname = ?", _ -> true, schema)
@@ -34,6 +34,5 @@ final class KeyTables {
             session.update("CREATE SCHEMA {schema}");
         }
         session.update(TABLES);
-        return true;
     }
 }

@@ -109,20 +109,21 @@ final class PostgresKeys implements KeyStorage {
     @Override
     public void prepare() {
         var _ = read(session -> Database.transaction(session, _ -> {
-            if (KeyTables.create(session, schema())) {
-                recent.created(session);
-            }
+            KeyTables.create(session, schema());
             return true;
         }));
     }
 
     // A role that may no longer change the tables can still use them.
     private void watch() {
-        if (!database.marks().watches(place.settings())
-                && Adjustments.attempt(
-                        database,
-                        "the table commit_mark is not created, so lost commits of keys are not noticed",
-                        CommitMarks::prepare)) {
+        if (database.marks().watches(place.settings())) {
+            return;
+        }
+        var otherwise = "the table commit_mark is not created, so lost commits of keys are not noticed";
+        if (Adjustments.attempt(database, otherwise, session -> {
+            CommitMarks.prepare(session);
+            recent.opened(session);
+        })) {
             database.marks().watch(database, recent);
         }
     }

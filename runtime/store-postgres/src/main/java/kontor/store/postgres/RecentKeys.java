@@ -18,32 +18,32 @@ final class RecentKeys implements CommitMarks.Origin {
     private static final Logger LOG = LoggerFactory.getLogger(RecentKeys.class);
     private static final int MOST = 20_000;
 
-    /** A database, and the start of its server. */
-    private record Server(long database, String started) {
-        static Server of(Session session) throws SQLException {
+    /** A database, and the next transaction of its server. */
+    private record Moment(long database, long transaction) {
+        static Moment of(Session session) throws SQLException {
             return session.first(
-                            "SELECT oid, extract(epoch FROM pg_postmaster_start_time()) FROM pg_database WHERE datname = current_database()",
-                            row -> new Server(row.getLong(1), row.getString(2)))
+                            "SELECT oid, " + CommitMark.NEXT + " FROM pg_database WHERE datname = current_database()",
+                            row -> new Moment(row.getLong(1), row.getLong(2)))
                     .orElseThrow();
         }
 
-        boolean succeeds(Server other) {
-            return database == other.database && !started.equals(other.started);
+        boolean isBefore(Moment other) {
+            return database == other.database && transaction < other.transaction;
         }
     }
 
     private final String schema;
     private final LinkedHashMap<KeyFile, byte[]> changes = new LinkedHashMap<>();
     private volatile byte @Nullable [] root;
-    private volatile @Nullable Server createdOn;
+    private volatile @Nullable Moment opened;
 
     RecentKeys(String schema) {
         this.schema = schema;
     }
 
-    /** Notes that this process has created the tables. */
-    void created(Session session) throws SQLException {
-        createdOn = Server.of(session);
+    /** Notes a moment at which the tables exist. */
+    void opened(Session session) throws SQLException {
+        opened = Moment.of(session);
     }
 
     /** Notes the root that encrypts the keys. */
@@ -67,13 +67,13 @@ final class RecentKeys implements CommitMarks.Origin {
         return Map.copyOf(changes);
     }
 
-    // Tables that are missing on the same server, or in a new database, are about to be restored.
+    // Missing tables are about to be restored, unless the database has gone back to before they were created.
     @Override
     public void requireWhole(Session session) throws SQLException {
-        var first = createdOn;
+        var first = opened;
         if (first == null
                 || KeyTables.exist(session, schema)
-                || !Server.of(session).succeeds(first)) {
+                || !Moment.of(session).isBefore(first)) {
             Tables.requirePrimaryKeys(session, "person_keys", "person_keys_links", "person_keys_root");
         }
     }
