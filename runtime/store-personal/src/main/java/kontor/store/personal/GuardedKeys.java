@@ -106,6 +106,11 @@ record GuardedKeys(KeyStorage storage, Runnable requireOwner) implements KeyStor
     }
 
     @Override
+    public CommitWatch commits() {
+        return storage.commits();
+    }
+
+    @Override
     public void close() {
         storage.close();
     }
