@@ -1,6 +1,7 @@
 package kontor.node;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import kontor.store.content.ReferringWrites;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
 import kontor.store.spi.BackupTarget;
+import kontor.store.spi.Mirror;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +63,10 @@ final class NodeFiles implements AutoCloseable {
         if (mirror != null) {
             mirror.flush();
         }
+    }
+
+    Optional<Mirror> mirror() {
+        return Optional.ofNullable(mirror);
     }
 
     /** Opens the files of the node's store. Without a place, they say what to configure when they are used. */

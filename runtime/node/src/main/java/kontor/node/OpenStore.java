@@ -1,6 +1,7 @@
 package kontor.node;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
@@ -39,7 +40,8 @@ public final class OpenStore {
             files.flush();
             mirror.flush();
         };
-        var rows = config.store().open(site.beforeShipping(flush), List.of(), meters);
+        var mirrors = Stream.concat(files.mirror().stream(), Stream.of(mirror)).toList();
+        var rows = config.store().open(site.beforeShipping(flush).inspecting(mirrors), List.of(), meters);
         var store = PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(rows)), config.personalKeys(), mirror);
         if (config.cluster() != null) {
             mirror.keepUp();

@@ -36,6 +36,7 @@ import kontor.store.embedded.backup.EmbeddedBackup;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
 import kontor.store.spi.BackupTarget;
+import kontor.store.spi.Mirror;
 import org.jspecify.annotations.Nullable;
 
 /** Opens stores that are backed up into one folder, at a fast pace, with a clock that can leap and a place that can fail. */
@@ -50,6 +51,8 @@ final class BackedUp {
     volatile Duration leap = Duration.ZERO;
     long spoolBytes = 1 << 30;
     Duration upkeep = Duration.ofHours(1);
+    List<Mirror> mirrors = List.of();
+    Duration heartbeat = Duration.ofSeconds(2);
     private final AtomicInteger folders = new AtomicInteger();
 
     BackedUp(Path root) {
@@ -66,7 +69,9 @@ final class BackedUp {
     }
 
     BackupTarget target() {
-        return new BackupTarget(new Watched(Places.folder(backup)), RETENTION, spoolBytes);
+        return new BackupTarget(new Watched(Places.folder(backup)), RETENTION, spoolBytes)
+                .preceded(() -> mirrors.forEach(Mirror::flush))
+                .inspecting(mirrors);
     }
 
     /** Opens a store, and waits until it can be restored. */
@@ -77,7 +82,7 @@ final class BackedUp {
     }
 
     EmbeddedStore open(Path data, List<NounModel> nouns, boolean ships) {
-        var plan = new BackupPlan(target(), ships, Duration.ofMillis(5), upkeep, this::now);
+        var plan = new BackupPlan(target(), ships, Duration.ofMillis(5), upkeep, this::now, heartbeat);
         return EmbeddedStore.open(
                 data, nouns, SHARDS, Settings.standard(), Meters.NONE, UnaryOperator.identity(), plan);
     }

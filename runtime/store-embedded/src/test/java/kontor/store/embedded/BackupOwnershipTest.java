@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.backup.EmbeddedBackup;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,20 @@ final class BackupOwnershipTest {
             ship(store, "c");
         }
         assertThat(site.thingsAt(null)).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void aNodeWithASlowHeartbeatIsNotTakenForDeadBetweenTwoOfThem() {
+        site.heartbeat = Duration.ofMinutes(5);
+        try (var store = site.open(data)) {
+            var restored = site.restore(null);
+            site.leap = Duration.ofMinutes(4);
+            // The heartbeat comes while the copy watches the head.
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> site.leap = Duration.ofMinutes(5));
+
+            assertRefused(restored, "is being written by another node");
+            assertThat(figure(store, "owned")).isOne();
+        }
     }
 
     @Test

@@ -171,6 +171,61 @@ final class KeyBackupTest {
     }
 
     @Test
+    void whateverTheBackupLosesOfTheKeysIsFoundAndSentAgain() {
+        var mirror = new KeyMirror(keys("keys"), place());
+        var files = PersonKeys.open(keys("keys"), null, true, mirror::expect);
+        List.of(ADA, BOB, MESSAGE).forEach(files::findOrCreate);
+        files.link(BOB, MESSAGE);
+        files.destroy(ADA);
+        mirror.flush();
+        var all = place().list("");
+
+        for (var item : all) {
+            assertThat(mirror.findLoss()).isEmpty();
+            place().delete(item.name());
+            assertThat(mirror.findLoss()).contains(place().address() + "/" + item.name());
+            mirror.flush();
+            assertThat(place().list("")).isEqualTo(all);
+        }
+        place().put("keys/" + KeyFile.key(BOB).path(), new byte[3]);
+        assertThat(mirror.findLoss()).isPresent();
+        mirror.flush();
+        assertThat(place().list("")).isEqualTo(all);
+    }
+
+    @Test
+    void aKeyThatIsOnItsWayIsNoLossAndASmallBackupIsCheckedWithTwoRequests() {
+        var calls = new AtomicInteger();
+        var mirror = new KeyMirror(keys("keys"), watched(place(), _ -> calls.incrementAndGet()));
+        var files = PersonKeys.open(keys("keys"), null, true, mirror::expect);
+        mirror.flush();
+        files.findOrCreate(ADA);
+        calls.set(0);
+
+        assertThat(mirror.findLoss()).isEmpty();
+        assertThat(calls).hasValue(2);
+    }
+
+    @Test
+    void aNodeOfAClusterFillsAnEmptiedBackupAgain() throws IOException {
+        adaAndBobAreBackedUp();
+        var sent = new CompletableFuture<Boolean>();
+        try (var mirror = new KeyMirror(keys("keys"), watched(place(), call -> {
+            if (call.equals("put " + KeyFile.key(ADA).path())) {
+                sent.complete(true);
+            }
+        }))) {
+            mirror.flush();
+            place().list("").forEach(item -> place().delete(item.name()));
+            mirror.keepUp(Duration.ofMillis(50));
+
+            assertThat(sent).succeedsWithin(Duration.ofMinutes(3));
+            mirror.flush();
+        }
+        assertThat(restored("restored")).contains("Ada", "Bob");
+    }
+
+    @Test
     void aNodeThatDiesAtAnyRequestOfAnErasureFinishesItAfterItsStart() {
         for (int requests = 0; ; requests++) {
             var keys = keys("keys" + requests);

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -11,7 +13,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -96,10 +97,19 @@ final class BackedUpKeys {
                 root.path("index").asText());
     }
 
+    boolean hasIntactRoot() {
+        return storedRoot().filter(BackedUpKeys::isIntact).isPresent();
+    }
+
     Set<KeyFile> list(String slice) {
-        return place.list(slice).stream()
-                .flatMap(item -> KeyFile.at(item.name()).stream())
-                .collect(Collectors.toSet());
+        return sizes(slice).keySet();
+    }
+
+    /** Returns the files whose names begin with a text, with their sizes. */
+    Map<KeyFile, Long> sizes(String prefix) {
+        var sizes = new HashMap<KeyFile, Long>();
+        place.list(prefix).forEach(item -> KeyFile.at(item.name()).ifPresent(file -> sizes.put(file, item.size())));
+        return sizes;
     }
 
     Optional<byte[]> read(KeyFile file) {

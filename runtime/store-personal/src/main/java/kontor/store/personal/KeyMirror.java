@@ -14,24 +14,29 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import kontor.store.place.Patrol;
 import kontor.store.place.Place;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyFile.Kind;
 import kontor.store.spi.KeyStorage;
+import kontor.store.spi.Mirror;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of the persons' keys in a backup, one for all moments and timelines, so that forgetting reaches them all. The keys are
- * the record of the work: after a start the mirror compares both sides, and from then on it copies the files that the node announces.
+ * the record of the work: after a start or a loss the mirror compares both sides, and from then on it copies the files that the node
+ * announces.
  */
-public final class KeyMirror implements AutoCloseable {
+public final class KeyMirror implements Mirror, AutoCloseable {
     /** The meaning of a backup without a master key. */
     public static final String UNPROTECTED =
             "the backup has the persons' keys without a master key, so anyone who can read the backup can read the"
@@ -39,6 +44,7 @@ public final class KeyMirror implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyMirror.class);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration INSPECTION = Duration.ofMinutes(1);
     private static final int MAX_PENDING = 100_000;
 
     private final PersonalSettings settings;
@@ -48,12 +54,17 @@ public final class KeyMirror implements AutoCloseable {
     /** Keys that are destroyed in the backup, but not here. */
     private final Queue<String> returned = new ConcurrentLinkedQueue<>();
 
+    /** Keys differ little in size, so only one of an unknown size is compared with its original. */
+    private final Set<Long> keySizes = ConcurrentHashMap.newKeySet();
+
+    private final Patrol patrol = new Patrol();
+    private final AtomicBoolean isDoubted = new AtomicBoolean();
     private final ReentrantLock flushing = new ReentrantLock();
     private volatile byte @Nullable [] copiedRoot;
     private volatile boolean hasSeenKeys;
     private volatile @Nullable Consumer<String> forgetting;
     private @Nullable KeyStorage storage;
-    private boolean isCompared;
+    private volatile boolean isCompared;
     private boolean isFailing;
     private @Nullable ScheduledExecutorService timer;
 
@@ -77,9 +88,14 @@ public final class KeyMirror implements AutoCloseable {
      * Returns when the backup has every key, link and tombstone that existed at the call. Does nothing without keys. Refused with
      * KON-370x or KON-3603; the next call continues.
      */
+    @Override
     public void flush() {
         flushing.lock();
         try {
+            if (isDoubted.getAndSet(false)) {
+                isCompared = false;
+                copiedRoot = null;
+            }
             if (copyRoot()) {
                 copyTombstones();
                 BackedUpKeys.forEach(pending, this::copyPending);
@@ -101,11 +117,63 @@ public final class KeyMirror implements AutoCloseable {
         }
     }
 
+    @Override
+    public void doubt() {
+        isDoubted.set(true);
+    }
+
+    @Override
+    public Optional<String> findLoss() {
+        if (!isCompared) {
+            return Optional.empty();
+        }
+        if (!backup.hasIntactRoot()) {
+            doubt();
+            return Optional.of(backup.address(RootKeys.FILE));
+        }
+        var lost = patrol.nextRound().stream().flatMap(this::lost).toList();
+        pending.addAll(lost);
+        return lost.stream().findFirst().map(file -> backup.address(file.path()));
+    }
+
+    // A file that exists and is not pending has been copied, so the backup is listed last.
+    private Stream<KeyFile> lost(String prefix) {
+        var copied = KeyFile.SLICES.stream()
+                .filter(slice -> slice.startsWith(prefix))
+                .flatMap(slice -> storage().list(slice).stream())
+                .filter(file -> !pending.contains(file))
+                .toList();
+        var there = uncut(prefix);
+        return copied.stream().filter(file -> switch (file.kind()) {
+            case KEY -> !there.contains(file) && !isKeyOfForgotten(file, there) && !isDestroyed(file);
+            case TOMBSTONE -> !there.contains(file) || there.contains(KeyFile.key(file.name()));
+            case LINK -> !there.contains(file);
+        });
+    }
+
+    private Set<KeyFile> uncut(String prefix) {
+        var sizes = backup.sizes(prefix);
+        patrol.counted(prefix, sizes.size());
+        sizes.entrySet().removeIf(item -> isCut(item.getKey(), item.getValue()));
+        return sizes.keySet();
+    }
+
+    private boolean isCut(KeyFile file, long size) {
+        var original = file.kind() != Kind.KEY || keySizes.contains(size)
+                ? null
+                : read(file).orElse(null);
+        if (original != null && original.length == size) {
+            keySizes.add(size);
+        }
+        return original != null && original.length > size;
+    }
+
     /** Like {@link #flush}, for a command: refused with KON-3603 or KON-3608 unless the keys are those of this store. */
     public void flushFor(JournalStore store) {
         try (var keys = new KeyCache(settings, store.plain(), false, false, null)) {
             if (keys.registry().folder() != null) {
                 keys.stored();
+                doubt();
                 flush();
             }
         }
@@ -117,10 +185,25 @@ public final class KeyMirror implements AutoCloseable {
     }
 
     /** Flushes every second until the mirror is closed, for a node that ships nothing else. */
-    public synchronized void keepUp() {
+    public void keepUp() {
+        keepUp(INSPECTION);
+    }
+
+    synchronized void keepUp(Duration inspection) {
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("personal-keys-backup").factory());
         var _ = timer.scheduleWithFixedDelay(this::tryToFlush, 0, 1, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(
+                this::tryToInspect, inspection.toMillis(), inspection.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    // What looks lost may be a key that another node is about to copy, so it is sent without a warning.
+    private void tryToInspect() {
+        try {
+            var _ = findLoss();
+        } catch (RuntimeException e) {
+            LOG.warn("the persons' keys in the backup cannot be checked; this is retried: {}", e.toString());
+        }
     }
 
     private void tryToFlush() {
@@ -215,7 +298,7 @@ public final class KeyMirror implements AutoCloseable {
     }
 
     private void compare(String slice) {
-        var there = backup.list(slice);
+        var there = uncut(slice);
         var here = new HashSet<>(storage().list(slice));
         // A folder that was unmounted meanwhile has looked empty.
         copyRoot();

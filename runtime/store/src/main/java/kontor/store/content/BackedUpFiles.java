@@ -6,12 +6,13 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kontor.store.cut.Archives;
 import kontor.store.journal.JournalStore;
 import kontor.store.place.Place;
 
 /**
  * The files in a backup: one copy of each, for all moments and timelines, so that forgetting reaches them all. A file that the store has
- * lost stays for the backup's retention. All calls block.
+ * lost stays for the backup's retention, and as long as an archive may refer to it. All calls block.
  */
 public final class BackedUpFiles {
     /** Holds a note for each content that the store does not have, with the time at which that was first seen. */
@@ -19,11 +20,13 @@ public final class BackedUpFiles {
 
     private final Place files;
     private final Place notes;
+    private final Archives archives;
 
     /** Opens the files below the top place of a backup. */
     public BackedUpFiles(Place backup) {
         this.files = backup.under(FileCopies.FOLDER);
         this.notes = backup.under(NOTES);
+        this.archives = new Archives(backup);
     }
 
     public Place place() {
@@ -34,9 +37,11 @@ public final class BackedUpFiles {
         Contents.deleteAll(files, id);
     }
 
-    /** Deletes the forgotten files, and those that the store has not had for the retention. */
+    /** Deletes the forgotten files, and those that the store has had neither within the retention nor in an archive. */
     public void prune(JournalStore store, Predicate<String> isForgotten, Instant now, Duration retention) {
         var entries = new FileEntries(store.plain());
+        var beginning = now.minus(retention);
+        var oldest = archives.oldest().filter(beginning::isAfter).orElse(beginning);
         var noted = notes.list("").stream().map(Place.Item::name).collect(Collectors.toCollection(HashSet::new));
         Contents.slices().flatMap(slice -> Contents.list(files, slice).stream()).forEach(name -> {
             var id = Contents.idOf(name).orElseThrow();
@@ -45,18 +50,18 @@ public final class BackedUpFiles {
                 files.delete(name);
             } else if (!name.equals(entry.content())) {
                 noted.remove(name);
-                expire(name, now, retention);
+                expire(name, now, oldest);
             }
         });
         // Their content is deleted, or a restore has brought it back into the store.
         noted.forEach(notes::delete);
     }
 
-    private void expire(String name, Instant now, Duration retention) {
+    private void expire(String name, Instant now, Instant oldest) {
         var since = notes.read(name).map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8)));
         if (since.isEmpty()) {
             notes.put(name, now.toString().getBytes(StandardCharsets.UTF_8));
-        } else if (since.get().plus(retention).isBefore(now)) {
+        } else if (since.get().isBefore(oldest)) {
             files.delete(name);
             notes.delete(name);
         }

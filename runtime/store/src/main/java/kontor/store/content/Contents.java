@@ -1,5 +1,6 @@
 package kontor.store.content;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -34,10 +35,14 @@ final class Contents {
 
     /** Returns the names of the content that begin with a text. */
     static Set<String> list(Place place, String prefix) {
+        return sizes(place, prefix).keySet();
+    }
+
+    /** Returns the sizes of the content whose names begin with a text. */
+    static Map<String, Long> sizes(Place place, String prefix) {
         return place.list(prefix).stream()
-                .map(Place.Item::name)
-                .filter(name -> idOf(name).isPresent())
-                .collect(Collectors.toSet());
+                .filter(item -> idOf(item.name()).isPresent())
+                .collect(Collectors.toMap(Place.Item::name, Place.Item::size));
     }
 
     /** Deletes the content of all attempts to store a file. */

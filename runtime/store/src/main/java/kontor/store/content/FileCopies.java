@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Predicate;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -35,7 +35,11 @@ public final class FileCopies {
     /** Copies the files of a store that the target lacks, and returns the ids of those that neither place has. */
     public List<String> copyAll(JournalStore store, Predicate<String> isForgotten) {
         var present = new Listing(to);
-        return lacking(store, content -> present.has(content) || copy(content), isForgotten);
+        var source = new Listing(from);
+        return lacking(
+                store,
+                content -> (present.has(content) && present.size(content) >= source.size(content)) || copy(content),
+                isForgotten);
     }
 
     /** Returns the ids of a store's files that a place lacks. */
@@ -61,11 +65,17 @@ public final class FileCopies {
 
     /** Copies all content that the target lacks, whichever store it belongs to. */
     public void copyMissing() {
-        Contents.slices().forEach(slice -> {
-            var here = Contents.list(from, slice);
-            var there = here.isEmpty() ? here : Contents.list(to, slice);
-            here.stream().filter(name -> !there.contains(name)).forEach(this::copy);
-        });
+        Contents.slices()
+                .forEach(slice -> lackedOf(Contents.sizes(from, slice), slice).forEach(this::copy));
+    }
+
+    /** Returns those of some items with a common prefix that are missing or cut in the target. */
+    List<String> lackedOf(Map<String, Long> sizes, String prefix) {
+        var there = sizes.isEmpty() ? sizes : Contents.sizes(to, prefix);
+        return sizes.entrySet().stream()
+                .filter(item -> there.getOrDefault(item.getKey(), -1L) < item.getValue())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Copies one item, and returns whether the target has it. */
@@ -94,19 +104,24 @@ public final class FileCopies {
     private static final class Listing {
         private final Place place;
         private String slice = "";
-        private Set<String> names = Set.of();
+        private Map<String, Long> sizes = Map.of();
 
         Listing(Place place) {
             this.place = place;
         }
 
         boolean has(String name) {
+            return size(name) >= 0;
+        }
+
+        /** Returns -1 for an item that is missing. */
+        long size(String name) {
             var wanted = name.substring(0, 1);
             if (!wanted.equals(slice)) {
-                names = Contents.list(place, wanted);
+                sizes = Contents.sizes(place, wanted);
                 slice = wanted;
             }
-            return names.contains(name);
+            return sizes.getOrDefault(name, -1L);
         }
     }
 }

@@ -116,12 +116,22 @@ public final class Archives {
         return new ArchiveWriter(root.under(FOLDER + name), name, pieceBytes);
     }
 
-    /** Deletes the archives before an instant, but for one, and old pieces without a manifest. Returns the number of archives. */
+    /** Returns the moment of the oldest archive, be it damaged. */
+    public Optional<Instant> oldest() {
+        return found().stream().map(Found::moment).min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Deletes the archives up to an instant, but for the last that is intact, from which that instant is restored. Also deletes old pieces
+     * without a manifest. Returns the number of archives.
+     */
     int dropBefore(Instant oldest, Manifest kept) {
         var all = found();
-        var old = all.stream()
-                .filter(archive ->
-                        archive.moment().isBefore(oldest) && !archive.name().equals(kept.name()))
+        var old = dispensable(all.stream()
+                        .filter(archive -> !archive.moment().isAfter(oldest))
+                        .toList())
+                .stream()
+                .filter(archive -> !archive.name().equals(kept.name()))
                 .toList();
         var leftovers = new ArrayList<>(folders());
         all.forEach(archive -> leftovers.remove(archive.name()));
@@ -129,6 +139,20 @@ public final class Archives {
         old.forEach(archive -> delete(archive.name()));
         leftovers.forEach(this::delete);
         return old.size();
+    }
+
+    // Only reading an archive shows that it is not altered.
+    private List<Found> dispensable(List<Found> newestFirst) {
+        if (newestFirst.size() < 2) {
+            return List.of();
+        }
+        return newestFirst.stream()
+                .filter(archive -> problems(archive).isEmpty())
+                .findFirst()
+                .map(intact -> newestFirst.stream()
+                        .filter(archive -> !archive.equals(intact))
+                        .toList())
+                .orElse(List.of());
     }
 
     /** Deletes the manifest first, so that an interruption leaves no damaged archive. */

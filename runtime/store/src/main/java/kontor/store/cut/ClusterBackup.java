@@ -13,7 +13,7 @@ import kontor.store.place.Place;
  *
  * @param store the store, without a wrapper
  * @param id the id that all copies of the store share; empty if no node has been started on it
- * @param retention older archives are deleted afterwards
+ * @param retention afterwards, the archives that no moment of this period needs are deleted
  */
 public record ClusterBackup(JournalStore store, int shards, String id, Place place, Duration retention) {
     /**

@@ -1,6 +1,7 @@
 package kontor.store.spi;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +21,12 @@ public record StoreSite(
 
     /** Returns a copy whose backup, if it has one, has this {@link BackupTarget#before}. */
     public StoreSite beforeShipping(Runnable before) {
-        return backup == null
-                ? this
-                : new StoreSite(
-                        data,
-                        shards,
-                        acceptLoss,
-                        new BackupTarget(backup.place(), backup.retention(), backup.spoolBytes(), before));
+        return backup == null ? this : new StoreSite(data, shards, acceptLoss, backup.preceded(before));
+    }
+
+    /** Returns a copy whose backup, if it has one, has these {@link BackupTarget#mirrors}. */
+    public StoreSite inspecting(List<Mirror> mirrors) {
+        return backup == null ? this : new StoreSite(data, shards, acceptLoss, backup.inspecting(mirrors));
     }
 
     /** Returns a copy with another data folder. It has no backup, which belongs to the node's own folder. */

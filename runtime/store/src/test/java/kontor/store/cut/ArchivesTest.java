@@ -144,6 +144,34 @@ class ArchivesTest {
         assertThat(folders()).containsExactly(running, wednesday.name());
     }
 
+    @Test
+    void theLastArchiveBeforeTheRetentionPeriodStaysAfterALongBreak() {
+        archive(MONDAY);
+        var tuesday = archive(TUESDAY);
+        var later = archive(TUESDAY.plus(Duration.ofDays(30)));
+
+        assertThat(archives.dropBefore(later.moment().minus(Duration.ofDays(7)), later))
+                .isOne();
+
+        assertThat(archives.choose(later.moment().minusSeconds(1))).isEqualTo(tuesday);
+    }
+
+    @Test
+    void aDamagedArchiveDoesNotReplaceAnOlderOne() {
+        var monday = archive(MONDAY);
+        var wednesday = archive(WEDNESDAY);
+        for (var file : List.of("000002.gz", Manifest.FILE)) {
+            var name = "archives/" + archive(TUESDAY).name() + "/" + file;
+            var altered = place.read(name).orElseThrow();
+            altered[altered.length / 2] ^= 1;
+            place.put(name, altered);
+
+            archives.dropBefore(TUESDAY, wednesday);
+
+            assertThat(archives.choose(TUESDAY)).isEqualTo(monday);
+        }
+    }
+
     private List<String> folders() {
         return place.list("").stream()
                 .map(item -> item.name().split("/", -1)[1])

@@ -37,6 +37,10 @@ final class Audit {
                 var name = Catalog.claimName(writer);
                 check(() -> catalog.read(name));
             }
+            long lost = all.getLast().timeline().previous();
+            if (lost >= Math.max(1, all.getFirst().head().retained().floor())) {
+                check(() -> catalog.read(Catalog.headName(lost)));
+            }
             for (var recording : all) {
                 timeline(recording);
             }

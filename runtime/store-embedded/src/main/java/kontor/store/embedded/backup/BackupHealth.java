@@ -11,13 +11,16 @@ import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts what the backup's two threads achieve, and tells the log, the metrics and {@code doctor} about their failures. */
+/** Counts what the backup's threads achieve, and tells the log, the metrics and {@code doctor} about their failures. */
 final class BackupHealth {
     private static final Logger LOG = LoggerFactory.getLogger(BackupHealth.class);
 
     enum Job {
         SHIPPING,
-        UPKEEP
+        UPKEEP,
+        /** Replaces a damaged base or log with a new base. */
+        REPAIR,
+        INSPECTION
     }
 
     /** Completes when the place has answered, or has failed to. */

@@ -12,7 +12,7 @@ import kontor.store.spi.Diagnosis;
 /** Tells {@code doctor} how a backup stands, from its head and the node's spool. It reads no pieces. */
 final class Checkup {
     private static final String NAME = "backup";
-    /** The head of a running node is a few seconds old at most. */
+    /** The head of a running node is never this much overdue. */
     private static final long STALE = 60 * Micros.SECOND;
 
     private Checkup() {}
@@ -59,7 +59,7 @@ final class Checkup {
         long lag = Math.max(0, Micros.now(clock) - head.end().complete());
         var found = address + " reaches " + Micros.instant(head.end().complete()) + ", "
                 + (head.closed() ? "when the node stopped" : lag / Micros.SECOND + " s ago");
-        if (!head.closed() && lag > STALE) {
+        if (!head.closed() && lag > head.heartbeat() + STALE) {
             return Diagnosis.note(NAME, found, "the node was killed, or cannot keep up; it catches up when it runs");
         }
         return address.startsWith(

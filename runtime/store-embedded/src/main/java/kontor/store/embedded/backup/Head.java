@@ -5,10 +5,19 @@ import java.util.List;
 /**
  * Says where a timeline ends, so that a missing piece never looks like the end. A claim of the backup has the same form.
  *
- * @param written changes every few seconds while the writer lives
+ * @param written changes with each heartbeat while the writer lives
  * @param closed whether the writer has stopped cleanly, with everything shipped
+ * @param heartbeat the time between two heads of an idle writer; 0 in a claim, and in a head of version 0.2.0
  */
-record Head(Timeline timeline, Writer writer, End end, Retained retained, long written, boolean closed) {
+record Head(
+        Timeline timeline, Writer writer, End end, Retained retained, long written, boolean closed, long heartbeat) {
+    private static final long SHORTEST_HEARTBEAT = 2 * Micros.SECOND;
+    private static final long DELAY = 3 * Micros.SECOND;
+
+    Head(Timeline timeline, Writer writer, End end, Retained retained, long written, boolean closed) {
+        this(timeline, writer, end, retained, written, closed, 0);
+    }
+
     /**
      * An unbroken sequence of changes.
      *
@@ -38,7 +47,16 @@ record Head(Timeline timeline, Writer writer, End end, Retained retained, long w
     record Base(long position, long time) {}
 
     Head with(End end, Retained retained, long written, boolean closed) {
-        return new Head(timeline, writer, end, retained, written, closed);
+        return new Head(timeline, writer, end, retained, written, closed, heartbeat);
+    }
+
+    Head beating(long heartbeat) {
+        return new Head(timeline, writer, end, retained, written, closed, heartbeat);
+    }
+
+    /** Returns the time after which the writer is taken for dead, unless it has replaced this head. */
+    long silence() {
+        return Math.max(heartbeat, SHORTEST_HEARTBEAT) + DELAY;
     }
 
     boolean hasBase() {

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * write, and its items carry its number, so that nothing of a deposed writer counts.
  */
 final class Ownership {
-    /** A writer whose head has not changed for this long is taken for dead. */
-    private static final long SILENCE = 5 * Micros.SECOND;
-
     private static final long WATCH_MILLIS = 250;
 
     private final Recorder recorder;
@@ -98,8 +95,8 @@ final class Ownership {
     }
 
     private boolean isAlive(Head last) throws InterruptedException {
-        long silent = Math.clamp(now() - last.written(), 0, SILENCE);
-        long deadline = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(SILENCE - silent);
+        long silent = Math.clamp(now() - last.written(), 0, last.silence());
+        long deadline = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(last.silence() - silent);
         while (System.nanoTime() - deadline < 0) {
             if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS) || hasMovedOn(last)) {
                 return true;

@@ -25,7 +25,15 @@ record Recording(Head head, @Nullable Damage headless) {
         var all = new ArrayList<Recording>();
         long floor = Math.max(1, standing.head().retained().floor());
         for (long number = standing.head().timeline().number(); number >= floor; ) {
-            all.add(read(catalog, number));
+            try {
+                all.add(read(catalog, number));
+            } catch (Damage e) {
+                // A timeline needs nothing of those before it.
+                if (all.isEmpty()) {
+                    throw e;
+                }
+                break;
+            }
             number = all.getLast().timeline().previous();
         }
         return all;

@@ -2,7 +2,9 @@ package kontor.store.embedded.backup;
 
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import kontor.store.spi.Mirror;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,8 +13,8 @@ import org.slf4j.LoggerFactory;
 final class Shipper {
     private static final Logger LOG = LoggerFactory.getLogger(Shipper.class);
     private static final int PIECE_BYTES = 8 << 20;
-    /** Without changes, the head is written at every second round. */
-    private static final long HEARTBEAT = 3 * Micros.SECOND / 2;
+    /** A round that begins this much before the heartbeat is due writes it. */
+    private static final long EARLY = Micros.SECOND / 2;
 
     private final Recorder recorder;
     private final Catalog catalog;
@@ -86,6 +88,8 @@ final class Shipper {
                 catalog.place().address(),
                 claimed.timeline().number() == claimed.writer().number() ? "begins" : "continues",
                 claimed.timeline().number());
+        // The place may have been emptied or replaced since the last claim.
+        recorder.target.mirrors().forEach(Mirror::doubt);
         head = claimed;
         return claimed;
     }
@@ -102,7 +106,11 @@ final class Shipper {
         var tip = recorder.spool.tip();
         return tip.position() > last.end().position()
                 || !retained(last).equals(last.retained())
-                || Math.abs(tip.time() - last.written()) > HEARTBEAT;
+                || Math.abs(tip.time() - last.written()) > heartbeat() - EARLY;
+    }
+
+    private long heartbeat() {
+        return TimeUnit.MICROSECONDS.convert(recorder.plan.heartbeat());
     }
 
     private boolean stillOwns(Head last) {
@@ -133,7 +141,10 @@ final class Shipper {
         if (isAll) {
             end = new Head.End(end.position(), end.session(), end.chain(), tip.time());
         }
-        return new Shipment(piece, last.with(end, retained(last), tip.time(), isLast && isAll), isAll);
+        return new Shipment(
+                piece,
+                last.with(end, retained(last), tip.time(), isLast && isAll).beating(heartbeat()),
+                isAll);
     }
 
     private void send(Shipment shipment) {

@@ -15,7 +15,7 @@ import kontor.store.embedded.backup.BackupHealth.Job;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The two threads of a continuous backup: one for the {@link Shipper}, one for the {@link Upkeep}. The store's writer waits for neither. */
+/** The threads of a continuous backup: the {@link Shipper}, the {@link Upkeep} and the {@link Inspector}. The store's writer waits for none. */
 public final class Shipping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Shipping.class);
     /** How long a start waits for the place's first answer, if the store has been backed up before. */
@@ -32,11 +32,13 @@ public final class Shipping implements AutoCloseable {
     private final Shipper shipper;
     private final BaseCopier copier;
     private final Upkeep upkeep;
+    private final Inspector inspector;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Semaphore wakeShipper = new Semaphore(0);
     private final Semaphore wakeUpkeep = new Semaphore(0);
     private final Thread shipping;
     private final Thread keeping;
+    private final Thread inspecting;
     /** The id of the last timeline for which the upkeep was woken. */
     private long announced;
 
@@ -50,15 +52,19 @@ public final class Shipping implements AutoCloseable {
         this.health = new BackupHealth(recorder.folder, catalog.place().address());
         this.shipper = new Shipper(recorder, catalog, health, closing);
         this.copier = new BaseCopier(recorder, catalog, health);
-        this.upkeep = new Upkeep(recorder, catalog, shipper, copier, wakeShipper::release);
+        this.upkeep = new Upkeep(recorder, catalog, shipper, copier, health, wakeShipper::release);
+        this.inspector = new Inspector(plan, catalog, health, wakeUpkeep::release);
         this.shipping = Thread.ofPlatform().daemon().name("kontor-backup").unstarted(this::ship);
         this.keeping = Thread.ofPlatform().daemon().name("kontor-backup-upkeep").unstarted(this::keep);
+        this.inspecting =
+                Thread.ofPlatform().daemon().name("kontor-backup-inspection").unstarted(this::inspect);
     }
 
     /** Starts the threads, and waits a little for the store to be restorable. Refused with KON-3721 if the place belongs to another. */
     public void start() {
         shipping.start();
         keeping.start();
+        inspecting.start();
         if (!recorder.wasUnbroken() || await(health.answer, ANSWER_WAIT)) {
             await(health.outcome, START_WAIT);
         }
@@ -110,8 +116,9 @@ public final class Shipping implements AutoCloseable {
             if (head.hasBase()) {
                 health.outcome.complete(true);
             }
-            // A new timeline needs its base at once, and an upkeep that has failed with the place need not wait.
-            if (hasRecovered || (!head.hasBase() && head.timeline().id() != announced)) {
+            // A new timeline needs its base at once, and a continued one may have lost items. An upkeep that has
+            // failed with the place need not wait.
+            if (hasRecovered || head.timeline().id() != announced) {
                 announced = head.timeline().id();
                 wakeUpkeep.release();
             }
@@ -142,6 +149,22 @@ public final class Shipping implements AutoCloseable {
         }
     }
 
+    private void inspect() {
+        long delay = Math.min(2 * plan.pieces().toNanos(), plan.upkeep().toNanos());
+        while (pause(new Semaphore(0), delay) && !upkeepStopped) {
+            var head = shipper.head();
+            try {
+                if (head != null) {
+                    inspector.run(head);
+                }
+            } catch (Throwable e) {
+                if (!upkeepStopped) {
+                    health.failed(Job.INSPECTION, e);
+                }
+            }
+        }
+    }
+
     /** Returns false if the thread was interrupted. */
     private static boolean pause(Semaphore wake, long nanos) {
         try {
@@ -167,6 +190,7 @@ public final class Shipping implements AutoCloseable {
         upkeepStopped = true;
         copier.stop();
         keeping.interrupt();
+        inspecting.interrupt();
     }
 
     /** Ships what is left after the writer is closed, for a few seconds at most. The rest stays in the spool. */
@@ -177,6 +201,7 @@ public final class Shipping implements AutoCloseable {
         try {
             shipping.join(CLOSE_WAIT.toMillis());
             keeping.join(CLOSE_WAIT.toMillis() / 5);
+            inspecting.join(CLOSE_WAIT.toMillis() / 5);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -6,17 +6,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import kontor.store.embedded.backup.BackupHealth.Job;
 import kontor.store.place.Place;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes new bases, merges the log, and drops what the retention allows. An item is deleted only after a head without it is in the place, so
  * that a crash never leaves a head that names something missing. One thread calls {@link #run}.
  */
 final class Upkeep {
-    private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
     private static final Duration BASE_PERIOD = Duration.ofDays(1);
     /** A log behind the base that is larger than this and than the base would make a restore slow. */
     private static final long LONG_LOG_BYTES = 512L << 20;
@@ -25,9 +24,20 @@ final class Upkeep {
     private final Catalog catalog;
     private final Shipper shipper;
     private final BaseCopier copier;
+    private final BackupHealth health;
     private final Runnable shipSoon;
 
-    Upkeep(Recorder recorder, Catalog catalog, Shipper shipper, BaseCopier copier, Runnable shipSoon) {
+    /** The names of bases that were read and found damaged. */
+    private final Set<String> damaged = new HashSet<>();
+
+    Upkeep(
+            Recorder recorder,
+            Catalog catalog,
+            Shipper shipper,
+            BaseCopier copier,
+            BackupHealth health,
+            Runnable shipSoon) {
+        this.health = health;
         this.shipSoon = shipSoon;
         this.recorder = recorder;
         this.catalog = catalog;
@@ -52,7 +62,12 @@ final class Upkeep {
                 return false;
             }
             // A base that was lost is sent again under its name, if nothing has changed.
-            bases.remove(base);
+            if (bases.remove(base)) {
+                health.succeeded(Job.REPAIR);
+            } else if (!bases.isEmpty()
+                    && !catalog.bases(head.timeline().number()).contains(bases.getLast())) {
+                bases.removeLast();
+            }
             bases.add(base);
         }
         var retained = retain(head, bases);
@@ -82,9 +97,13 @@ final class Upkeep {
             }
         }
         if (isBroken) {
-            LOG.warn(
-                    "the backup in {} is damaged, and gets a new base; ./kontor backup --verify names the damage",
-                    catalog.place().address());
+            health.failed(
+                    Job.REPAIR,
+                    new Damage(
+                            Catalog.folder(head.timeline().number()),
+                            "has lost its base or a part of its log, and gets a new base"));
+        } else {
+            health.succeeded(Job.REPAIR);
         }
         long period = Math.min(micros(BASE_PERIOD), micros(recorder.target.retention()) / 2);
         return isBroken
@@ -145,11 +164,13 @@ final class Upkeep {
         return needed;
     }
 
-    /** Keeps the last base before the retention's beginning, and everything after it. */
-    private Head.Retained retain(Head head, List<Head.Base> bases) {
+    /** Keeps the last intact base before the retention's beginning, and everything after it. */
+    private Head.Retained retain(Head head, List<Head.Base> bases) throws IOException {
         long beginning = Micros.now(recorder.clock) - micros(recorder.target.retention());
         for (int i = bases.size() - 1; i >= 0; i--) {
-            if (bases.get(i).time() <= beginning) {
+            var dropsNothing =
+                    i == 0 && head.retained().floor() == head.timeline().number();
+            if (bases.get(i).time() <= beginning && (dropsNothing || isIntact(head.timeline(), bases.get(i)))) {
                 return new Head.Retained(
                         List.copyOf(bases.subList(i, bases.size())),
                         head.timeline().number());
@@ -158,19 +179,34 @@ final class Upkeep {
         return new Head.Retained(List.copyOf(bases), floor(head, beginning));
     }
 
-    private long floor(Head head, long beginning) {
+    private long floor(Head head, long beginning) throws IOException {
         long floor = head.retained().floor();
         for (long timeline : catalog.timelines().reversed()) {
-            if (timeline > floor
-                    && timeline < head.timeline().number()
-                    && catalog.intact(Catalog.headName(timeline))
-                            .filter(older -> older.hasBase()
-                                    && older.retained().bases().getFirst().time() <= beginning)
-                            .isPresent()) {
+            var older = timeline > floor && timeline < head.timeline().number()
+                    ? catalog.intact(Catalog.headName(timeline))
+                            .filter(Head::hasBase)
+                            .orElse(null)
+                    : null;
+            if (older != null
+                    && older.retained().bases().getFirst().time() <= beginning
+                    && isIntact(older.timeline(), older.retained().bases().getFirst())) {
                 return timeline;
             }
         }
         return floor;
+    }
+
+    /** Reads a base before all that is older is dropped in its favour. */
+    private boolean isIntact(Head.Timeline timeline, Head.Base base) throws IOException {
+        var name = Catalog.baseName(timeline.number(), base);
+        try {
+            if (!damaged.contains(name)) {
+                new Pieces(catalog, timeline).ofBase(base, _ -> true);
+            }
+        } catch (Damage e) {
+            damaged.add(name);
+        }
+        return !damaged.contains(name);
     }
 
     private static long micros(Duration duration) {
