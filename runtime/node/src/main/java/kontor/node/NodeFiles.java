@@ -1,9 +1,11 @@
 package kontor.node;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,9 +15,12 @@ import java.util.function.Supplier;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.file.ServedFiles;
 import kontor.kernel.model.Model;
+import kontor.kernel.personal.PendingErasure;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.content.FileMirror;
 import kontor.store.content.FileSettings;
@@ -35,6 +40,7 @@ final class NodeFiles implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeFiles.class);
     private static final Duration MAX_SWEEP_INTERVAL = Duration.ofHours(6);
     private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Duration VERSIONS_RETRY = Duration.ofMinutes(1);
 
     private final @Nullable FileSettings settings;
     private final @Nullable BackupTarget backup;
@@ -93,10 +99,29 @@ final class NodeFiles implements AutoCloseable {
     }
 
     // The key is destroyed, so a place that is away must not hold up the erasure.
-    private void awaitForgetting(Open used) {
-        CompletableFuture.runAsync(() -> deleteForgotten(used), Thread::startVirtualThread)
-                .completeOnTimeout(null, RETRY.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+    private List<PendingErasure> awaitForgetting(Open used) {
+        if (!used.files.areUsed()) {
+            return List.of();
+        }
+        Runnable deleting = () -> {
+            used.sweep.deleteForgotten();
+            used.sweep.deleteVersions();
+        };
+        try {
+            CompletableFuture.runAsync(deleting, Thread::startVirtualThread)
+                    .orTimeout(RETRY.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            return List.of();
+        } catch (CompletionException e) {
+            var cause = e.getCause() instanceof KontorException refusal ? refusal : null;
+            return List.of(
+                    cause != null && Code.ERASED_VERSIONS_REMAIN.is(cause.code())
+                            ? new PendingErasure(cause.code(), String.valueOf(cause.getMessage()))
+                            : new PendingErasure(
+                                    Code.ERASED_FILES_REMAIN.id(),
+                                    "the encrypted content of erased files is not yet deleted in the file storage or the backup"
+                                            + (cause == null ? "" : ": " + cause.getMessage())));
+        }
     }
 
     /** Begins to delete files. A paused node deletes only forgotten ones. */
@@ -108,6 +133,10 @@ final class NodeFiles implements AutoCloseable {
         var half = used.grace.dividedBy(2);
         var interval = half.compareTo(MAX_SWEEP_INTERVAL) < 0 ? half : MAX_SWEEP_INTERVAL;
         every(Duration.ZERO, RETRY, () -> deleteForgotten(used));
+        every(
+                RETRY,
+                VERSIONS_RETRY,
+                () -> attempt("old versions of an erased file are not deleted yet", used.sweep::deleteVersions));
         every(interval.dividedBy(6), interval, () -> {
             if (used.files.areUsed() && !isPaused.getAsBoolean()) {
                 attempt("unused files cannot be deleted", () -> deleteUnused(used));
@@ -121,7 +150,9 @@ final class NodeFiles implements AutoCloseable {
 
     private void deleteForgotten(Open used) {
         if (used.files.areUsed()) {
-            attempt("the content of an erased file is not deleted yet", used.sweep::deleteForgotten);
+            attempt(
+                    Code.ERASED_FILES_REMAIN + " the content of an erased file is not deleted yet",
+                    used.sweep::deleteForgotten);
         }
     }
 

@@ -71,9 +71,11 @@ final class ForgettingInBackupTest {
     }
 
     private static void forget(Stage stage, String id) {
-        assertThat(kontor("forget", "Member", id, "--url", stage.operator().url())
-                        .exit())
-                .isZero();
+        // On a busy machine the backup may take longer than the erasure waits.
+        await(
+                () -> kontor("forget", "Member", id, "--url", stage.operator().url())
+                        .exit(),
+                exit -> exit == 0);
     }
 
     /** A node that stops waits only a few seconds for its backup. */

@@ -7,6 +7,7 @@ import kontor.kernel.message.Cause;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.TraceContext;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.RunState;
@@ -25,6 +26,19 @@ public final class MessageBodies {
         public static Accepted of(Admitted admitted) {
             var runs = admitted.runs().stream().map(run -> new RunBrief(run.id(), run.rule(), null, null));
             return new Accepted(admitted.id(), admitted.type(), admitted.duplicate(), runs.toList());
+        }
+    }
+
+    /** A deletion or an erasure that is not complete. Once its run has ended, {@code pending} lists the copies that remain. */
+    @Schema(name = "Incomplete", required = true)
+    public record Incomplete(
+            String id,
+            String type,
+            boolean duplicate,
+            List<RunBrief> runs,
+            @Nullable List<PendingErasure> pending) {
+        public static Incomplete of(Accepted accepted, List<PendingErasure> pending) {
+            return new Incomplete(accepted.id, accepted.type, accepted.duplicate, accepted.runs, pending);
         }
     }
 

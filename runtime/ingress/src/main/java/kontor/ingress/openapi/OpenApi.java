@@ -10,6 +10,7 @@ import java.util.Objects;
 import kontor.ingress.bodies.FileBodies;
 import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.MessageBodies.Incomplete;
 import kontor.ingress.bodies.ModelBodies.AboutEntity;
 import kontor.ingress.bodies.ModelBodies.CloudEvent;
 import kontor.ingress.bodies.ModelBodies.Event;
@@ -200,6 +201,13 @@ final class OpenApi {
                     .put("description", "All runs are done")
                     .putObject("content")
                     .set(Reply.JSON, schema(Done.class, noun));
+        }
+        if (doc.parameters().contains("Prefer") && doc.status() == 204) {
+            responses
+                    .putObject("202")
+                    .put("description", "Accepted, but not complete; repeat the request")
+                    .putObject("content")
+                    .set(Reply.JSON, schema(Incomplete.class, noun));
         }
         responses
                 .putObject("default")

@@ -13,7 +13,7 @@ public interface Erasing {
     /**
      * Destroys the key of a person, permanently and on every node. The call is idempotent. The outcome is a refusal if
      * nothing of the person is stored (KON-2404), if the noun is not a person (KON-3606), or if values remain that were
-     * never encrypted (KON-3605).
+     * never encrypted (KON-3605). A result lists each {@link kontor.kernel.personal.PendingErasure}.
      */
     default CompletionStage<Outcome> forget(String noun, String id) {
         return CompletableFuture.completedStage(new Outcome.Refused(

@@ -19,7 +19,8 @@ public enum StepKind {
     DELETE("delete", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
     /** A write over HTTP. */
     WRITE("write", Request.VALUE, Answer.ENTITIES, Repeated.NEVER, Shown.AS_TARGET),
-    FORGET("forget", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Its answer lists what is pending, and must outlive the key of the person. */
+    FORGET("forget", Request.VALUE, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
     /** Stores the embedding of an entity's searchable text. */
     EMBED("embed", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
 

@@ -67,9 +67,14 @@ public final class WriteRule {
                 && !Code.ENTITY_DELETED.is(refused.code())) {
             return problem(refused);
         }
-        return run.forget(noun, id) instanceof Outcome.Refused(var code, var detail)
-                ? problem(new EntityAnswer.Refused(code, detail, List.of()))
-                : Json.object().put("status", 204).put("id", id);
+        return switch (run.forget(noun, id)) {
+            case Outcome.Refused(var code, var detail) -> problem(new EntityAnswer.Refused(code, detail, List.of()));
+            case Outcome.Done(var result) -> {
+                // The status stays, for an older node that answers the request.
+                var done = Json.object().put("status", 204).put("id", id);
+                yield result instanceof ObjectNode pending ? done.<ObjectNode>setAll(pending) : done;
+            }
+        };
     }
 
     private static int status(EntityCommand command) {

@@ -87,6 +87,8 @@ final class Summary {
             addShown(lines, shownWithdrawn, withdrawn);
         }
         lines.add("Nothing after the backup's end can be in this list, such as the last second before a disk died.");
+        lines.add(
+                "Repeat each erasure that was pending at the backup's end or came after it: ./kontor forget NOUN ID.");
         var active = ring.keys().stream()
                 .filter(key -> key.isActive(now))
                 .map(StoredKey::name)

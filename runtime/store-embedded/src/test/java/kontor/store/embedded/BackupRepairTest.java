@@ -113,6 +113,19 @@ final class BackupRepairTest {
     }
 
     @Test
+    void aBaseThatIsCutIsReplaced() {
+        site.upkeep = Duration.ofMillis(20);
+        try (var store = site.open(site.newFolder())) {
+            ship(store, "a");
+            backup.put(site.items(".base").getFirst(), new byte[9]);
+
+            until(() -> figure(store, "bases_total") == 2);
+            awaitHealth(store);
+        }
+        assertThat(site.thingsAt(null)).containsExactly("a");
+    }
+
+    @Test
     void aBaseThatWasLostWhileTheStoreWasClosedIsReplacedAtItsStart() {
         var data = site.newFolder();
         try (var store = site.open(data)) {

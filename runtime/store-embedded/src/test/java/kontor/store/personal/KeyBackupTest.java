@@ -138,7 +138,7 @@ final class KeyBackupTest {
         var mirror =
                 new KeyMirror(keys("keys"), watched(place(), _ -> failIf(calls.incrementAndGet() > 0 && isAway.get())));
         try (var store = node("data", keys("keys"), mirror)) {
-            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
+            assertThat(await(store.forget("Guest", "a"))).asString().contains("pending", "KON-3704");
             assertThat(calls).hasPositiveValue();
             assertThatThrownBy(mirror::flush).hasMessageContaining("away");
             assertThat(inBackup(KeyFile.key(ADA))).exists();
@@ -146,7 +146,27 @@ final class KeyBackupTest {
             isAway.set(false);
             mirror.flush();
             assertThat(inBackup(KeyFile.key(ADA))).doesNotExist();
+
+            isAway.set(true);
+            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
         }
+    }
+
+    @Test
+    void anErasureThatAnotherProcessBeganIsCompleteOnlyWithTheKeysOfTheMessages() {
+        var files = PersonKeys.open(keys("keys"), null, true);
+        List.of(ADA, MESSAGE).forEach(files::findOrCreate);
+        files.link(ADA, MESSAGE);
+        var mirror = new KeyMirror(keys("keys"), place());
+        mirror.flush();
+        List.of(ADA, MESSAGE).forEach(files::destroy);
+        assertThat(mirror.pendingOf(ADA)).hasSize(1);
+
+        mirror.awaitForgetting(ADA);
+        mirror.flush();
+
+        assertThat(mirror.pendingOf(ADA)).isEmpty();
+        assertThat(inBackup(KeyFile.key(MESSAGE))).doesNotExist();
     }
 
     @Test

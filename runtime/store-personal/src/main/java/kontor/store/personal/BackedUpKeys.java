@@ -126,6 +126,15 @@ final class BackedUpKeys {
         place.delete(KeyFile.key(name).path());
     }
 
+    /** Deletes the old versions of destroyed keys whose paths begin with a text. Refused with KON-3705 if the place does not allow that. */
+    void deleteVersions(String prefix, Set<String> names) {
+        place.deleteVersions(
+                prefix,
+                path -> KeyFile.at(path)
+                        .filter(file -> file.kind() == KeyFile.Kind.KEY && names.contains(file.name()))
+                        .isPresent());
+    }
+
     /** Works on several files at once, since each request waits for the network. Ends at the first failure. */
     static void forEach(Collection<KeyFile> files, Consumer<KeyFile> work) {
         var left = new ConcurrentLinkedQueue<>(files);

@@ -12,6 +12,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.Layout;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
@@ -51,7 +52,7 @@ final class Forgetting {
         // If a crash leaves a claim behind here, it is released when another entity claims its value.
         claims.forEach(claim -> await(encrypting.release(claim)));
         long plain = layout == null ? 0 : lastPlainVersion(noun, layout, id);
-        return plain == 0
+        var outcome = plain == 0
                 ? Outcome.done()
                 : new Outcome.Refused(
                         Code.PLAIN_VALUES_REMAIN,
@@ -59,6 +60,7 @@ final class Forgetting {
                                 + plain
                                 + " has values from before they were @Personal, which are not encrypted and remain. To be rid of"
                                 + " them, delete the entity, then export the rows and import them into a new store");
+        return PendingErasure.addTo(outcome, keys.pendingOf(name));
     }
 
     private List<Store.Claim> claims(NounModel noun, Layout layout, String id, EntityState stored) {

@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -229,6 +231,11 @@ final class KeyCache implements AutoCloseable {
             Futures.await(
                     new CompletableFuture<Boolean>().completeOnTimeout(true, LEASE.toMillis(), TimeUnit.MILLISECONDS));
         }
+    }
+
+    /** Returns what the backup may still have of a forgotten person. */
+    List<PendingErasure> pendingOf(String name) {
+        return mirror == null ? List.of() : mirror.pendingOf(name);
     }
 
     // The store and its keys were both restored by other means, to a moment before this erasure.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -17,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.personal.PendingErasure;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -49,6 +52,7 @@ public final class KeyMirror implements Mirror, AutoCloseable {
 
     private final PersonalSettings settings;
     private final BackedUpKeys backup;
+    private final ErasedKeys erased;
     private final Set<KeyFile> pending = ConcurrentHashMap.newKeySet();
 
     /** Keys that are destroyed in the backup, but not here. */
@@ -72,6 +76,7 @@ public final class KeyMirror implements Mirror, AutoCloseable {
     public KeyMirror(PersonalSettings settings, Place place) {
         this.settings = settings;
         this.backup = new BackedUpKeys(place);
+        this.erased = new ErasedKeys(backup);
     }
 
     /** Announces a file before it is created: by the time that anything depends on the file, it is pending or copied. */
@@ -131,6 +136,7 @@ public final class KeyMirror implements Mirror, AutoCloseable {
             doubt();
             return Optional.of(backup.address(RootKeys.FILE));
         }
+        erased.retry();
         var lost = patrol.nextRound().stream().flatMap(this::lost).toList();
         pending.addAll(lost);
         return lost.stream().findFirst().map(file -> backup.address(file.path()));
@@ -222,8 +228,12 @@ public final class KeyMirror implements Mirror, AutoCloseable {
 
     /** Waits until a destroyed key and those of its messages are gone from the backup, but not for long: a later flush catches up. */
     void awaitForgetting(String name) {
-        // The tombstone may be that of an earlier attempt.
+        // The tombstones may be those of an earlier attempt.
         expect(KeyFile.tombstone(name));
+        storage().linked(name).stream()
+                .filter(message -> !erased.isGone(message))
+                .map(KeyFile::tombstone)
+                .forEach(this::expect);
         try {
             CompletableFuture.runAsync(
                             () -> {
@@ -241,6 +251,12 @@ public final class KeyMirror implements Mirror, AutoCloseable {
                     backup.address(),
                     String.valueOf(e.getCause()));
         }
+    }
+
+    /** Returns what the backup may still have of a destroyed key and those of its messages. */
+    List<PendingErasure> pendingOf(String name) {
+        return erased.pending(
+                Stream.concat(Stream.of(name), storage().linked(name).stream()).toList());
     }
 
     // Returns false if there have never been keys.
@@ -287,7 +303,7 @@ public final class KeyMirror implements Mirror, AutoCloseable {
             backup.put(file, content.get());
         }
         if (isDestroyed(file)) {
-            backup.destroy(file.name());
+            erased.destroy(file.name());
             return true;
         }
         return content.isPresent();
@@ -308,6 +324,12 @@ public final class KeyMirror implements Mirror, AutoCloseable {
         BackedUpKeys.forEach(
                 there.stream().filter(file -> isKeyOfForgotten(file, there)).toList(),
                 file -> backup.destroy(file.name()));
+        erased.deleteVersions(
+                slice,
+                there.stream()
+                        .filter(file -> file.kind() == Kind.TOMBSTONE)
+                        .map(KeyFile::name)
+                        .collect(Collectors.toSet()));
         here.removeIf(file -> there.contains(file) || isKeyOfForgotten(file, there));
         BackedUpKeys.forEach(here, this::copy);
     }

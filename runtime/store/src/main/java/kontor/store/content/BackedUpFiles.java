@@ -35,6 +35,7 @@ public final class BackedUpFiles {
 
     public void forget(String id) {
         Contents.deleteAll(files, id);
+        Contents.deleteVersions(files, id);
     }
 
     /** Deletes the forgotten files, and those that the store has had neither within the retention nor in an archive. */
@@ -55,6 +56,7 @@ public final class BackedUpFiles {
         });
         // Their content is deleted, or a restore has brought it back into the store.
         noted.forEach(notes::delete);
+        Contents.sweepVersions(files, isForgotten);
     }
 
     private void expire(String name, Instant now, Instant oldest) {

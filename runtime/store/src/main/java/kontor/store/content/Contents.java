@@ -3,15 +3,22 @@ package kontor.store.content;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.model.FileForm;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.place.Place;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The names of content in a place: {@code 3f/file_3f….RANDOM}. Each attempt to store a file has its own, so no content is ever replaced. */
 final class Contents {
+    private static final Logger LOG = LoggerFactory.getLogger(Contents.class);
+
     private Contents() {}
 
     static String newName(String id) {
@@ -48,6 +55,24 @@ final class Contents {
     /** Deletes the content of all attempts to store a file. */
     static void deleteAll(Place place, String id) {
         place.list(prefix(id)).forEach(item -> place.delete(item.name()));
+    }
+
+    /** Deletes the old versions of a file's deleted content. Refused with KON-3705 if the place does not allow that. */
+    static void deleteVersions(Place place, String id) {
+        place.deleteVersions(prefix(id), _ -> true);
+    }
+
+    /** Deletes the old versions of all forgotten files. A refusal is only logged. */
+    static void sweepVersions(Place place, Predicate<String> isForgotten) {
+        try {
+            slices().forEach(slice -> place.deleteVersions(
+                    slice, name -> idOf(name).filter(isForgotten).isPresent()));
+        } catch (KontorException e) {
+            if (!Code.ERASED_VERSIONS_REMAIN.is(e.code())) {
+                throw e;
+            }
+            LOG.warn("{}", e.toString());
+        }
     }
 
     private static String prefix(String id) {

@@ -1,10 +1,14 @@
 package kontor.store.content;
 
 import java.time.Instant;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import kontor.kernel.port.Queries;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.content.FileEntry.State;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +24,9 @@ public final class FileSweep {
 
     /** A forgotten file whose deletion has begun, and is repeated if it fails. */
     private @Nullable String unfinished;
+
+    /** Forgotten files whose old versions a place has refused to delete. Their entries stay, so that a start finds them again. */
+    private final Queue<String> versioned = new ConcurrentLinkedQueue<>();
 
     /**
      * Creates the sweep of a store that decrypts.
@@ -43,7 +50,7 @@ public final class FileSweep {
                     unfinished = keys.nextDestroyed()) {
                 var version = entries.read(unfinished);
                 if (version.number() > 0 && version.entry().state() != State.FORGOTTEN) {
-                    forget(unfinished);
+                    forgetOrPostpone(unfinished);
                 }
             }
         } finally {
@@ -51,9 +58,32 @@ public final class FileSweep {
         }
     }
 
+    private void forgetOrPostpone(String id) {
+        try {
+            forget(id);
+        } catch (KontorException e) {
+            if (!Code.ERASED_VERSIONS_REMAIN.is(e.code())) {
+                throw e;
+            }
+            versioned.add(id);
+        }
+    }
+
+    /** Deletes the old versions that {@link #deleteForgotten} had to leave. Refused with KON-3705 while a place does not allow that. */
+    public void deleteVersions() {
+        for (var id : versioned) {
+            forget(id);
+            versioned.remove(id);
+        }
+    }
+
     private void forget(String id) {
         Contents.deleteAll(settings.place(), id);
-        forgotten.accept(id);
+        try {
+            Contents.deleteVersions(settings.place(), id);
+        } finally {
+            forgotten.accept(id);
+        }
         entries.update(id, entry -> FileEntry.of(State.FORGOTTEN, entry.used()));
         entries.dropEarlier(id, entries.read(id));
     }
@@ -69,6 +99,7 @@ public final class FileSweep {
                 deleted.incrementAndGet();
             }
         });
+        Contents.sweepVersions(settings.place(), keys::isDestroyed);
         return deleted.get();
     }
 

@@ -16,6 +16,7 @@ import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.JournalStore;
@@ -29,12 +30,16 @@ public final class ReferringWrites {
     private final JournalStore store;
     private final PlacedFiles files;
     private final Supplier<Model> model;
-    private final Runnable afterForgetting;
+    private final Supplier<List<PendingErasure>> afterForgetting;
 
     /** By shard, the moment at which its last waiting write is passed on. */
     private final Map<Integer, CompletableFuture<?>> waiting = new ConcurrentHashMap<>();
 
-    private ReferringWrites(JournalStore store, PlacedFiles files, Supplier<Model> model, Runnable afterForgetting) {
+    private ReferringWrites(
+            JournalStore store,
+            PlacedFiles files,
+            Supplier<Model> model,
+            Supplier<List<PendingErasure>> afterForgetting) {
         this.store = store;
         this.files = files;
         this.model = model;
@@ -44,10 +49,13 @@ public final class ReferringWrites {
     /**
      * Returns the store that shards are to use in place of one that encrypts.
      *
-     * @param afterForgetting is run before forgetting a person completes, and may block
+     * @param afterForgetting is run before forgetting a person completes, may block, and returns what is left of the files
      */
     public static JournalStore around(
-            JournalStore store, PlacedFiles files, Supplier<Model> model, Runnable afterForgetting) {
+            JournalStore store,
+            PlacedFiles files,
+            Supplier<Model> model,
+            Supplier<List<PendingErasure>> afterForgetting) {
         var writes = new ReferringWrites(store, files, model, afterForgetting);
         return (JournalStore) Proxy.newProxyInstance(
                 JournalStore.class.getClassLoader(),
@@ -101,6 +109,8 @@ public final class ReferringWrites {
     }
 
     private CompletionStage<Outcome> forget(String noun, String id) {
-        return store.forget(noun, id).whenCompleteAsync((_, _) -> afterForgetting.run(), Thread::startVirtualThread);
+        return store.forget(noun, id)
+                .thenApplyAsync(
+                        outcome -> PendingErasure.addTo(outcome, afterForgetting.get()), Thread::startVirtualThread);
     }
 }

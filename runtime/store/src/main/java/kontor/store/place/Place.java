@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Holds bytes under names such as {@code keys/folder.json}. The parts of a name consist of letters, digits and {@code ._~=+:-} and do not
@@ -48,6 +49,18 @@ public interface Place {
 
     /** Deletes an item durably, if there is one. */
     void delete(String name);
+
+    /** Whether an item that is replaced or deleted stays as an old version. */
+    default boolean keepsVersions() {
+        return false;
+    }
+
+    /**
+     * Deletes the old versions of deleted items, if the place keeps any. Refused with KON-3705 if the place does not allow that.
+     *
+     * @param isErased chooses among the names that begin with the prefix
+     */
+    default void deleteVersions(String prefix, Predicate<String> isErased) {}
 
     /** Returns the part of this place below a folder, such as {@code keys} or {@code keys/}, with names relative to it. */
     Place under(String prefix);

@@ -18,6 +18,15 @@ public final class Places {
 
     private static final Pattern S3 = Pattern.compile("s3://([a-zA-Z0-9][\\w.-]*)(?:/([^?#]*?))?/*");
 
+    /** The meaning of {@link Place#keepsVersions}, after the address of a place. */
+    public static final String VERSIONING =
+            " has versioning, so what is replaced or deleted there still takes up space";
+
+    /** The remedy for {@link #VERSIONING}. */
+    public static final String VERSIONING_ADVICE =
+            "make sure that a lifecycle rule expires the noncurrent versions and delete markers of the whole path, and that"
+                    + " erasures may use s3:ListBucketVersions and s3:DeleteObjectVersion";
+
     private Places() {}
 
     /** Returns the place that {@code backup.to} names, if it names one. */

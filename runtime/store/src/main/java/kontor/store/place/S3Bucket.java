@@ -30,11 +30,17 @@ final class S3Bucket {
 
     private final String name;
     private final S3Settings settings;
+    private final S3Versions versions;
     private @Nullable S3Client client;
 
     S3Bucket(String name, S3Settings settings) {
         this.name = name;
         this.settings = settings;
+        this.versions = new S3Versions(name, this::client);
+    }
+
+    S3Versions versions() {
+        return versions;
     }
 
     String name() {
@@ -65,6 +71,7 @@ final class S3Bucket {
         if (stored.eTag() == null) {
             throw notS3();
         }
+        versions.noteId(stored.versionId());
     }
 
     /** Uploads a file, with one part of it in memory at a time. */
@@ -155,7 +162,8 @@ final class S3Bucket {
 
     void delete(String key) {
         try {
-            client().deleteObject(request -> request.bucket(name).key(key));
+            versions.noteDeletion(
+                    client().deleteObject(request -> request.bucket(name).key(key)));
         } catch (NoSuchKeyException e) {
             // Amazon's server does not mind, but others do.
         }

@@ -15,15 +15,25 @@ final class S3Failures {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             return Places.away(
                     address,
-                    "a request to " + settings.server() + " failed: " + cause
-                            + "; check the network, and backup.s3.endpoint or AWS_ENDPOINT_URL",
+                    "a request to " + settings.server() + " failed: " + cause + "; check the network, and "
+                            + settings.keys() + "endpoint or AWS_ENDPOINT_URL",
                     failure);
         }
-        var said = settings.server() + " answers " + (answer.statusCode() + " " + code(answer)).strip();
+        var said = settings.server() + " answers " + status(answer);
         var advice = advice(answer, bucket, settings);
         return advice == null
                 ? Places.away(address, said, null)
                 : new KontorException(Code.PLACE_REFUSES, address + " cannot be used: " + said + ": " + advice);
+    }
+
+    static String status(AwsServiceException answer) {
+        return (answer.statusCode() + " " + code(answer)).strip();
+    }
+
+    /** Whether the status of an answer says that the same request may succeed later. */
+    static boolean isTransient(AwsServiceException answer) {
+        int status = answer.statusCode();
+        return status >= 500 || status == 408 || status == 409 || status == 429;
     }
 
     private static String code(AwsServiceException answer) {
@@ -39,26 +49,30 @@ final class S3Failures {
         return switch (code(answer)) {
             case "NoSuchBucket", "InvalidBucketName" ->
                 "there is no bucket '" + bucket + "'; create it, or correct the address";
-            case "InvalidAccessKeyId" -> key + " is unknown; check backup.s3.access-key or AWS_ACCESS_KEY_ID";
+            case "InvalidAccessKeyId" ->
+                key + " is unknown; check " + settings.keys() + "access-key or AWS_ACCESS_KEY_ID";
             case "SignatureDoesNotMatch" ->
-                "the secret is not that of " + key + "; check backup.s3.secret-key-file or AWS_SECRET_ACCESS_KEY";
+                "the secret is not that of " + key + "; check " + settings.keys()
+                        + "secret-key-file or AWS_SECRET_ACCESS_KEY";
             case "ExpiredToken", "InvalidToken" -> "AWS_SESSION_TOKEN has expired or is wrong";
             case "RequestTimeTooSkewed" -> "the clock of this machine is wrong";
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
-                "the bucket '" + bucket + "' is not in the region " + settings.region()
-                        + "; set backup.s3.region or AWS_REGION";
+                "the bucket '" + bucket + "' is not in the region " + settings.region() + "; set " + settings.keys()
+                        + "region or AWS_REGION";
             case "RequestTimeout", "BadDigest", "IncompleteBody", "NoSuchUpload" -> null;
-            default -> adviceByStatus(answer.statusCode(), bucket, key);
+            default -> adviceByStatus(answer, bucket, key, settings);
         };
     }
 
-    private static @Nullable String adviceByStatus(int status, String bucket, String key) {
-        if (status == 401 || status == 403) {
+    private static @Nullable String adviceByStatus(
+            AwsServiceException answer, String bucket, String key, S3Settings settings) {
+        if (answer.statusCode() == 401 || answer.statusCode() == 403) {
             return key + " or its secret is wrong, or it may not list, read, write and delete in the bucket '" + bucket
                     + "'";
         }
-        return status >= 500 || status == 408 || status == 409 || status == 429
+        return isTransient(answer)
                 ? null
-                : "check backup.s3.endpoint or AWS_ENDPOINT_URL, the region, and the bucket '" + bucket + "'";
+                : "check " + settings.keys() + "endpoint or AWS_ENDPOINT_URL, the region, and the bucket '" + bucket
+                        + "'";
     }
 }

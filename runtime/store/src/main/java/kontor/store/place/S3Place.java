@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.exception.SdkException;
 
@@ -61,6 +62,16 @@ final class S3Place implements Place {
     @Override
     public void delete(String name) {
         change(() -> bucket.delete(key(name)));
+    }
+
+    @Override
+    public boolean keepsVersions() {
+        return ask(() -> bucket.versions().areKept(path));
+    }
+
+    @Override
+    public void deleteVersions(String prefix, Predicate<String> isErased) {
+        change(() -> bucket.versions().delete(path, prefix, isErased));
     }
 
     @Override

@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys of {@code backup.s3} or {@code files.s3}. The variables of AWS fill those that are empty: they may be set for the business's own use.
  *
+ * @param keys the beginning of the keys of their section, for messages
  * @param endpoint null for Amazon's
  * @param pathStyle whether the bucket is named in the path of a request, and not in its host
  * @param accessKey null for the role of the machine
  */
 record S3Settings(
+        String keys,
         @Nullable URI endpoint,
         String region,
         boolean pathStyle,
@@ -96,6 +98,7 @@ record S3Settings(
             throw invalid(keys + "region or AWS_REGION is '" + region + "'; expected a name such as eu-central-1");
         }
         return new S3Settings(
+                keys,
                 endpoint,
                 Objects.requireNonNullElse(region, USUAL_REGION),
                 addressing == Addressing.AUTO ? endpoint != null : addressing == Addressing.PATH,
@@ -140,7 +143,19 @@ record S3Settings(
             }
             return new AccessKey(id, secret, null);
         }
-        return given.machineRole ? null : accessKeyOfAws(source, keys);
+        if (!given.machineRole) {
+            return accessKeyOfAws(source, keys);
+        }
+        // Without an address for the container's role, the library would take that of the machine beneath the pod.
+        if (source.variable("AWS_WEB_IDENTITY_TOKEN_FILE") != null
+                && first(source, "", "AWS_CONTAINER_CREDENTIALS_FULL_URI", "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")
+                        == null) {
+            throw invalid(
+                    keys + "machine-role is true and AWS_WEB_IDENTITY_TOKEN_FILE is set, but web identity (IRSA) is not"
+                            + " supported. Use EKS Pod Identity, or set " + keys + "access-key and " + keys
+                            + "secret-key-file; to use the role of the machine itself, unset the variable");
+        }
+        return null;
     }
 
     private static AccessKey accessKeyOfAws(StoreOptions source, String keys) {
@@ -148,7 +163,10 @@ record S3Settings(
         var secret = source.variable("AWS_SECRET_ACCESS_KEY");
         if (id == null || secret == null) {
             throw invalid("S3 storage needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or "
-                    + keys + "access-key and " + keys + "secret-key-file, or " + keys + "machine-role = true");
+                    + keys + "access-key and " + keys + "secret-key-file, or " + keys + "machine-role = true"
+                    + (source.variable("AWS_WEB_IDENTITY_TOKEN_FILE") == null
+                            ? ""
+                            : ". AWS_WEB_IDENTITY_TOKEN_FILE is set, but web identity (IRSA) is not supported"));
         }
         return new AccessKey(id, secret, source.variable("AWS_SESSION_TOKEN"));
     }

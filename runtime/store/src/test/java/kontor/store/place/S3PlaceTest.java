@@ -38,7 +38,7 @@ class S3PlaceTest extends PlaceContract {
     }
 
     private static S3Settings settings(String endpoint, AccessKey key, Duration timeout) {
-        return new S3Settings(URI.create(endpoint), "us-east-1", true, key, timeout);
+        return new S3Settings("backup.s3.", URI.create(endpoint), "us-east-1", true, key, timeout);
     }
 
     @Test
@@ -80,6 +80,27 @@ class S3PlaceTest extends PlaceContract {
                 () -> misspelt.put("a", bytes("one")),
                 Code.PLACE_REFUSES,
                 "the secret is not that of the access key kontor-tests");
+    }
+
+    @Test
+    void theAdviceNamesTheSectionOfTheSettings() {
+        var wrong = new AccessKey("other", key.secret(), null);
+        var files = S3Place.of(
+                bucket,
+                "",
+                new S3Settings("files.s3.", URI.create(server.endpoint()), "us-east-1", true, wrong, PATIENT));
+
+        assertRefused(() -> files.list(""), Code.PLACE_REFUSES, "check files.s3.access-key");
+    }
+
+    @Test
+    void aBucketWithoutVersioningHasNoVersionsToDelete() {
+        place.put("a", bytes("one"));
+        place.delete("a");
+
+        place.deleteVersions("a", _ -> true);
+
+        assertThat(place.keepsVersions()).isFalse();
     }
 
     @Test

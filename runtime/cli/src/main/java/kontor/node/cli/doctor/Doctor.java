@@ -75,6 +75,7 @@ public final class Doctor {
                         "copy each with sqlite3 FILE \".backup COPY\", or configure a server as kontor.sql.NAME"));
             }
         }
+        checks.addAll(BucketChecks.of(config));
         checks.add(PortCheck.of(config.http()));
         return checks;
     }

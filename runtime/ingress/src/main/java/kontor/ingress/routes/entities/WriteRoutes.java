@@ -10,6 +10,7 @@ import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.ingress.bodies.MessageBodies.Accepted;
+import kontor.ingress.bodies.MessageBodies.Incomplete;
 import kontor.ingress.bodies.ModelBodies.EntityChange;
 import kontor.ingress.bodies.ModelBodies.NewEntity;
 import kontor.ingress.bodies.ModelBodies.Row;
@@ -32,6 +33,7 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.personal.Erasure;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.spi.Code;
 
@@ -195,10 +197,21 @@ public final class WriteRoutes {
             }
             var admitted = context.submitter().submitAsPreferred(call, message);
             return switch (admitted.answer()) {
+                case Outcome.Done(var value) when value.has(PendingErasure.MEMBER) -> pending(admitted, value);
                 case Outcome.Done(var value) -> answer(value);
                 case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
                 case null -> unanswered(admitted);
             };
+        }
+
+        private Reply pending(Admitted admitted, JsonNode value) {
+            if (!admitted.duplicate()) {
+                return Reply.json(202, Incomplete.of(Accepted.of(admitted), PendingErasure.in(value)));
+            }
+            // The stored answer to an Idempotency-Key would stay pending for good.
+            var again = new HttpWrite.Asked(
+                    context.ids().next(), context.clock().instant(), call.by(), null, call.traceparent());
+            return submit(HttpWrite.forget(noun, id, false, again));
         }
 
         private void refuseIfExists() {

@@ -45,6 +45,7 @@ final class BaseCopier {
             pack(copy, packed, name, timeline.id());
             Files.delete(copy);
             catalog.place().put(name, packed);
+            recorder.sizes.sent(name, Files.size(packed));
             health.sentBase(Files.size(packed));
             return base;
         } finally {

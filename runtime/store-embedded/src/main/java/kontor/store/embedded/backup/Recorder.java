@@ -25,6 +25,7 @@ public final class Recorder implements ChangeListener, AutoCloseable {
     final BackupTarget target;
     final BackupPlan plan;
 
+    final SentSizes sizes = new SentSizes();
     private final boolean wasUnbroken;
     private BackupMark mark;
 

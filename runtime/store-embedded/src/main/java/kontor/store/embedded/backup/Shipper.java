@@ -155,6 +155,7 @@ final class Shipper {
             long writer = next.writer().number();
             var name = Catalog.logName(next.timeline().number(), piece.first(), piece.last(), writer, 0);
             catalog.place().put(name, piece.bytes());
+            recorder.sizes.sent(name, piece.bytes().length);
             health.sent(piece.bytes().length);
         }
         catalog.put(next);

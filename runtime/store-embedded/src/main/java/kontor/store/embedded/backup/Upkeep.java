@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -87,8 +88,9 @@ final class Upkeep {
         var newest = head.retained().bases().getLast();
         var behind =
                 log.stream().filter(item -> item.last() > newest.position()).toList();
-        var isBroken =
-                baseBytes == 0 || hasGap(behind, newest.position(), head.end().position());
+        var isBroken = baseBytes == 0
+                || hasGap(behind, newest.position(), head.end().position())
+                || hasCutItem(head, baseBytes, behind);
         for (var group : Merging.groups(log)) {
             try {
                 Merging.merge(catalog, head.timeline(), group);
@@ -109,6 +111,17 @@ final class Upkeep {
         return isBroken
                 || (!behind.isEmpty() && Micros.now(recorder.clock) - newest.time() >= period)
                 || behind.stream().mapToLong(LogItem::size).sum() > Math.max(LONG_LOG_BYTES, baseBytes);
+    }
+
+    private boolean hasCutItem(Head head, long baseBytes, List<LogItem> behind) {
+        var listed = new HashMap<String, Long>();
+        listed.put(
+                Catalog.baseName(
+                        head.timeline().number(), head.retained().bases().getLast()),
+                baseBytes);
+        behind.forEach(item -> listed.put(item.name(), item.size()));
+        recorder.sizes.keepOnly(listed.keySet());
+        return listed.entrySet().stream().anyMatch(item -> recorder.sizes.isCut(item.getKey(), item.getValue()));
     }
 
     private static boolean hasGap(List<LogItem> items, long from, long to) {
