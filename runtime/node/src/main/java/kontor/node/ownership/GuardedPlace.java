@@ -51,6 +51,17 @@ record GuardedPlace(Place place, Runnable beforeUse, Runnable beforeDeletion) im
     }
 
     @Override
+    public boolean keepsVersions() {
+        return place.keepsVersions();
+    }
+
+    @Override
+    public void deleteVersions(String prefix, Predicate<String> isErased) {
+        beforeDeletion.run();
+        place.deleteVersions(prefix, isErased);
+    }
+
+    @Override
     public Place under(String prefix) {
         return new GuardedPlace(place.under(prefix), beforeUse, beforeDeletion);
     }

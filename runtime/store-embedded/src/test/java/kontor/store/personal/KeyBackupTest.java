@@ -138,7 +138,7 @@ final class KeyBackupTest {
         var mirror =
                 new KeyMirror(keys("keys"), watched(place(), _ -> failIf(calls.incrementAndGet() > 0 && isAway.get())));
         try (var store = node("data", keys("keys"), mirror)) {
-            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
+            assertThat(await(store.forget("Guest", "a"))).asString().contains("pending", "KON-3704");
             assertThat(calls).hasPositiveValue();
             assertThatThrownBy(mirror::flush).hasMessageContaining("away");
             assertThat(inBackup(KeyFile.key(ADA))).exists();
@@ -146,7 +146,27 @@ final class KeyBackupTest {
             isAway.set(false);
             mirror.flush();
             assertThat(inBackup(KeyFile.key(ADA))).doesNotExist();
+
+            isAway.set(true);
+            assertThat(await(store.forget("Guest", "a"))).isEqualTo(Outcome.done());
         }
+    }
+
+    @Test
+    void anErasureThatAnotherProcessBeganIsCompleteOnlyWithTheKeysOfTheMessages() {
+        var files = PersonKeys.open(keys("keys"), null, true);
+        List.of(ADA, MESSAGE).forEach(files::findOrCreate);
+        files.link(ADA, MESSAGE);
+        var mirror = new KeyMirror(keys("keys"), place());
+        mirror.flush();
+        List.of(ADA, MESSAGE).forEach(files::destroy);
+        assertThat(mirror.pendingOf(ADA)).hasSize(1);
+
+        mirror.awaitForgetting(ADA);
+        mirror.flush();
+
+        assertThat(mirror.pendingOf(ADA)).isEmpty();
+        assertThat(inBackup(KeyFile.key(MESSAGE))).doesNotExist();
     }
 
     @Test
@@ -168,6 +188,61 @@ final class KeyBackupTest {
             // The folder is deleted after the test, so the running flush must end.
             mirror.flush();
         }
+    }
+
+    @Test
+    void whateverTheBackupLosesOfTheKeysIsFoundAndSentAgain() {
+        var mirror = new KeyMirror(keys("keys"), place());
+        var files = PersonKeys.open(keys("keys"), null, true, mirror::expect);
+        List.of(ADA, BOB, MESSAGE).forEach(files::findOrCreate);
+        files.link(BOB, MESSAGE);
+        files.destroy(ADA);
+        mirror.flush();
+        var all = place().list("");
+
+        for (var item : all) {
+            assertThat(mirror.findLoss()).isEmpty();
+            place().delete(item.name());
+            assertThat(mirror.findLoss()).contains(place().address() + "/" + item.name());
+            mirror.flush();
+            assertThat(place().list("")).isEqualTo(all);
+        }
+        place().put("keys/" + KeyFile.key(BOB).path(), new byte[3]);
+        assertThat(mirror.findLoss()).isPresent();
+        mirror.flush();
+        assertThat(place().list("")).isEqualTo(all);
+    }
+
+    @Test
+    void aKeyThatIsOnItsWayIsNoLossAndASmallBackupIsCheckedWithTwoRequests() {
+        var calls = new AtomicInteger();
+        var mirror = new KeyMirror(keys("keys"), watched(place(), _ -> calls.incrementAndGet()));
+        var files = PersonKeys.open(keys("keys"), null, true, mirror::expect);
+        mirror.flush();
+        files.findOrCreate(ADA);
+        calls.set(0);
+
+        assertThat(mirror.findLoss()).isEmpty();
+        assertThat(calls).hasValue(2);
+    }
+
+    @Test
+    void aNodeOfAClusterFillsAnEmptiedBackupAgain() throws IOException {
+        adaAndBobAreBackedUp();
+        var sent = new CompletableFuture<Boolean>();
+        try (var mirror = new KeyMirror(keys("keys"), watched(place(), call -> {
+            if (call.equals("put " + KeyFile.key(ADA).path())) {
+                sent.complete(true);
+            }
+        }))) {
+            mirror.flush();
+            place().list("").forEach(item -> place().delete(item.name()));
+            mirror.keepUp(Duration.ofMillis(50));
+
+            assertThat(sent).succeedsWithin(Duration.ofMinutes(3));
+            mirror.flush();
+        }
+        assertThat(restored("restored")).contains("Ada", "Bob");
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.google.crypto.tink.Aead;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -264,6 +266,11 @@ final class KeyCache implements AutoCloseable {
             Futures.await(
                     new CompletableFuture<Boolean>().completeOnTimeout(true, LEASE.toMillis(), TimeUnit.MILLISECONDS));
         }
+    }
+
+    /** Returns what the backup may still have of a forgotten person. */
+    List<PendingErasure> pendingOf(String name) {
+        return mirror == null ? List.of() : mirror.pendingOf(name);
     }
 
     // The store and its keys were both restored by other means, to a moment before this erasure.
