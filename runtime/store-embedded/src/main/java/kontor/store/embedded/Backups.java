@@ -34,7 +34,7 @@ public final class Backups {
     /**
      * Copies a consistent snapshot of a folder's store into a new file. A node that is running in the folder continues to write, and its
      * write-ahead log grows until the copy is done. The file appears complete and checked, or not at all, and only its owner can read it.
-     * To restore it, put it into an empty folder as {@code kontor.db}.
+     * {@code ./kontor restore --from FILE} restores it.
      *
      * <p>Refused with KON-3006 when the target exists or cannot be written, or the folder has no store; with KON-3004 when the store is
      * damaged.
@@ -178,7 +178,7 @@ public final class Backups {
     }
 
     // Read-only: the last connection to close checkpoints the WAL, and only the node may do that.
-    private static Connection open(Path file) throws SQLException {
+    static Connection open(Path file) throws SQLException {
         var properties = new Properties();
         properties.setProperty("open_mode", READ_ONLY);
         properties.setProperty("busy_timeout", BUSY_TIMEOUT_MILLIS);

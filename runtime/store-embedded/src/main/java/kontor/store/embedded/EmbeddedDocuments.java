@@ -22,10 +22,22 @@ import org.sqlite.SQLiteException;
 /** The documents of the embedded store: events in {@code k_journal}, snapshots in {@code k_snapshot}. */
 final class EmbeddedDocuments implements Documents {
     private static final String RANGE = " WHERE actor = ? AND sequence BETWEEN ? AND ?";
-    private final LogWriter writer;
-    private final ReaderPool readers;
+    private final Writes writer;
+    private final Reads readers;
 
-    EmbeddedDocuments(LogWriter writer, ReaderPool readers) {
+    /** Makes changes durable, like {@link LogWriter}. */
+    @FunctionalInterface
+    interface Writes {
+        CompletionStage<Void> submit(List<TableChange> changes, long bytes);
+    }
+
+    /** Runs queries, like {@link ReaderPool}. */
+    @FunctionalInterface
+    interface Reads {
+        <T> CompletionStage<T> read(ReaderPool.Query<T> query);
+    }
+
+    EmbeddedDocuments(Writes writer, Reads readers) {
         this.writer = writer;
         this.readers = readers;
     }

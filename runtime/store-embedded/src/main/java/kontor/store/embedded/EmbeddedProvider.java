@@ -17,6 +17,7 @@ import kontor.store.journal.JournalStore;
 import kontor.store.spi.ConfiguredStore;
 import kontor.store.spi.ContinuousBackup;
 import kontor.store.spi.Diagnosis;
+import kontor.store.spi.SnapshotReader;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
 import kontor.store.spi.StoreSite;
@@ -86,6 +87,11 @@ public record EmbeddedProvider() implements StoreProvider, ConfiguredStore {
     @Override
     public long backup(StoreSite site, Path file) {
         return Backups.copy(site.data(), file);
+    }
+
+    @Override
+    public Optional<SnapshotReader> snapshots() {
+        return Optional.of(new Snapshots());
     }
 
     @Override

@@ -109,7 +109,7 @@ public final class EmbeddedStore extends NodeStore {
         this.folder = folder;
         this.backups = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("kontor-store-house").factory());
-        this.documents = new EmbeddedDocuments(writer, readers);
+        this.documents = new EmbeddedDocuments(writer::submit, readers::read);
         this.backend = ports();
         this.forPeople =
                 new EmbeddedStore(this, new ReaderPool(() -> Sqlite.reader(file, settings), lag, settings, metrics));

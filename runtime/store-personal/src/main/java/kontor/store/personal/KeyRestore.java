@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import kontor.kernel.model.Json;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -46,6 +48,11 @@ public final class KeyRestore {
         this.target = target;
     }
 
+    /** Whether the top place of a backup has keys. */
+    public static boolean hasKeys(Place place) {
+        return new BackedUpKeys(place).root().isPresent();
+    }
+
     /** Refuses (KON-3608) settings whose master keys do not open the keys in the top place of a backup. */
     public static void requireMasterKey(Place place, PersonalSettings settings) {
         var backup = new BackedUpKeys(place);
@@ -78,10 +85,42 @@ public final class KeyRestore {
                 var restore = new KeyRestore(backup, target);
                 KeyFile.SLICES.forEach(restore::copy);
                 if (needed != null) {
-                    restore.check(store, new Seals(cache, needed));
+                    forEachMissing(store, new Seals(cache, needed), target, restore::lacks);
                 }
                 return restore.result();
             }
+        }
+    }
+
+    /**
+     * Checks that the configured storage has the keys of a store whose backup has none. Refused with KON-3702 if it has no keys at all, and
+     * with KON-3603 or KON-3608 if they are not usable for this store.
+     *
+     * @param advice says where to get the keys
+     */
+    public static Result check(PersonalSettings settings, JournalStore store, String advice) {
+        try (var cache = new KeyCache(settings, store.plain(), false, false, null)) {
+            var needed = cache.registry().folder();
+            if (needed == null) {
+                return new Result("", List.of());
+            }
+            try (var storage = settings.requireStorage().open(_ -> {})) {
+                if (storage.root().isEmpty()) {
+                    throw BackedUpKeys.unusable(
+                            "the store has encrypted personal data, but no keys were found: " + advice);
+                }
+            }
+            var problems = new TreeMap<String, String>();
+            try (var target = PersonKeys.open(settings, needed, false)) {
+                forEachMissing(
+                        store,
+                        new Seals(cache, needed),
+                        target,
+                        (name, owner) -> problems.putIfAbsent(
+                                name,
+                                "the key " + KeyFile.key(name).path() + " is missing, and " + owner + " needs it"));
+            }
+            return new Result("", shown(problems));
         }
     }
 
@@ -158,38 +197,46 @@ public final class KeyRestore {
         return isForgotten;
     }
 
-    private void check(JournalStore store, Seals seals) {
+    /** Passes on the name of each key that a row or a message needs and the target lacks, with what needs it. */
+    private static void forEachMissing(
+            JournalStore store, Seals seals, PersonKeys target, BiConsumer<String, String> missing) {
+        BiConsumer<JsonNode, String> check = (stored, owner) -> {
+            for (var name : seals.namesIn(stored)) {
+                if (!target.has(name) && !seals.keys().isForgotten(name)) {
+                    missing.accept(name, owner);
+                }
+            }
+        };
         for (var noun : await(store.storedNouns())) {
             String cursor = null;
             do {
                 var page = await(store.storedRows(noun, cursor));
                 page.items()
                         .forEach(row ->
-                                check(seals, row, noun + " '" + row.path("id").asText() + "'"));
+                                check.accept(row, noun + " '" + row.path("id").asText() + "'"));
                 cursor = page.cursor();
             } while (cursor != null);
         }
         var page = await(store.messagesAfter(0, PAGE));
         while (!page.isEmpty()) {
-            page.forEach(one -> check(
-                    seals, one.message().data(), "the message '" + one.message().id() + "'"));
+            page.forEach(one -> check.accept(
+                    one.message().data(), "the message '" + one.message().id() + "'"));
             page = await(store.messagesAfter(page.getLast().position(), PAGE));
         }
     }
 
-    private void check(Seals seals, JsonNode stored, String owner) {
-        for (var name : seals.namesIn(stored)) {
-            if (!target.has(name)
-                    && !problems.containsKey(name)
-                    && !seals.keys().isForgotten(name)
-                    && !isForgottenMeanwhile(name)) {
-                problems.put(
-                        name, backup.address(KeyFile.key(name).path()) + " is missing, and " + owner + " needs it");
-            }
+    private void lacks(String name, String owner) {
+        if (!problems.containsKey(name) && !isForgottenMeanwhile(name)) {
+            problems.put(name, backup.address(KeyFile.key(name).path()) + " is missing, and " + owner + " needs it");
         }
     }
 
     private Result result() {
+        return new Result(
+                String.format(Locale.ROOT, "personal keys: %,d; forgotten: %,d", keys, forgotten), shown(problems));
+    }
+
+    private static List<String> shown(Map<String, String> problems) {
         var lines = new ArrayList<String>();
         problems.values().stream()
                 .limit(SHOWN)
@@ -197,6 +244,6 @@ public final class KeyRestore {
         if (problems.size() > SHOWN) {
             lines.add(String.format(Locale.ROOT, "and %,d more keys are missing or altered", problems.size() - SHOWN));
         }
-        return new Result(String.format(Locale.ROOT, "personal keys: %,d; forgotten: %,d", keys, forgotten), lines);
+        return lines;
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
 import kontor.store.place.Place;
 
 /** Copies content between places as it is, encrypted or not, for a backup, a restore or a move. All calls block. */
@@ -35,16 +36,22 @@ public final class FileCopies {
     /** Copies the files of a store that the target lacks, and returns the ids of those that neither place has. */
     public List<String> copyAll(JournalStore store, Predicate<String> isForgotten) {
         var present = new Listing(to);
-        return lacking(store, content -> present.has(content) || copy(content), isForgotten);
+        return lacking(store.plain(), content -> present.has(content) || copy(content), isForgotten);
     }
 
     /** Returns the ids of a store's files that a place lacks. */
     public static List<String> lacking(JournalStore store, Place place, Predicate<String> isForgotten) {
-        return lacking(store, new Listing(place)::has, isForgotten);
+        return lacking(store.plain(), new Listing(place)::has, isForgotten);
     }
 
-    private static List<String> lacking(JournalStore store, Predicate<String> isThere, Predicate<String> isForgotten) {
-        var entries = new FileEntries(store.plain());
+    /** Returns the ids of a journal's files that a place lacks, including those that were forgotten since. */
+    public static List<String> lacking(PlainJournal journal, Place place) {
+        return lacking(journal, new Listing(place)::has, _ -> false);
+    }
+
+    private static List<String> lacking(
+            PlainJournal journal, Predicate<String> isThere, Predicate<String> isForgotten) {
+        var entries = new FileEntries(journal);
         var missing = new ArrayList<String>();
         entries.forEach(id -> {
             var content = entries.read(id).entry().content();

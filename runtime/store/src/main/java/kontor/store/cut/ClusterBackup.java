@@ -1,6 +1,7 @@
 package kontor.store.cut;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -34,12 +35,20 @@ public record ClusterBackup(JournalStore store, int shards, String id, Place pla
      * @param notice receives a sentence when the backup waits or begins again
      */
     public Result make(Runnable keys, Consumer<String> progress, Consumer<String> notice) {
+        return make(keys, () -> true, progress, notice);
+    }
+
+    /** Like the other method. If the last run of {@code keys} could not send everything, no older archive is deleted. */
+    public Result make(Runnable keys, BooleanSupplier isComplete, Consumer<String> progress, Consumer<String> notice) {
         var archives = new Archives(place);
         requireOwnPlace(archives);
         keys.run();
         var made = cut(archives, progress, notice);
         keys.run();
         var manifest = made.copy().writer().complete(id, made.moment(), shards);
+        if (!isComplete.getAsBoolean()) {
+            return new Result(manifest, made.nodes(), made.held(), 0);
+        }
         return new Result(
                 manifest,
                 made.nodes(),

@@ -79,6 +79,11 @@ public interface ConfiguredStore {
                 place() + " is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH");
     }
 
+    /** Returns the reader of the files that {@link #backup} writes, if this kind of store writes them. */
+    default Optional<SnapshotReader> snapshots() {
+        return Optional.empty();
+    }
+
     /** Returns the reader of the backup that {@link #open} writes to {@link StoreSite#backup}, if this kind of store writes one. */
     default Optional<ContinuousBackup> continuousBackup() {
         return Optional.empty();

@@ -33,6 +33,9 @@ public interface ContinuousBackup {
     /** Returns the latest moment that the place has, or the latest that is not after an instant. */
     Optional<Instant> lastUpTo(Place from, @Nullable Instant at);
 
+    /** Returns the last moment of each retained timeline that a restore has abandoned. */
+    List<Instant> abandonedAt(Place from);
+
     /** Builds the newest store that the intact pieces allow. */
     Restored salvage(Place from, Path folder, Consumer<String> progress);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.sqlite.SqliteLibrary;
@@ -44,6 +45,16 @@ public record EmbeddedBackup() implements ContinuousBackup {
                         head.map(one -> Math.min(one.end().complete(), limit)).orElse(limit))
                 .max(Long::compare)
                 .map(Micros::instant);
+    }
+
+    @Override
+    public List<Instant> abandonedAt(Place from) {
+        var all = Recording.all(new Catalog(from));
+        return IntStream.range(1, all.size())
+                .filter(index -> all.get(index - 1).timeline().restored()
+                        && all.get(index).head().hasBase())
+                .mapToObj(index -> Micros.instant(all.get(index - 1).timeline().begun() - 1))
+                .toList();
     }
 
     @Override
