@@ -29,6 +29,7 @@ import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
+import kontor.node.restore.RaisedSeries;
 import kontor.node.restore.RevokedApiKeys;
 import kontor.node.restore.StoredPause;
 import kontor.node.webhook.NodeWebhooks;
@@ -128,6 +129,7 @@ public final class KontorNode implements AutoCloseable {
             var deployments = parts.deployments();
             var embedder = new MiniLm();
             var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
+            var series = new RaisedSeries(store, parts.pause());
             var pekko = PekkoNode.start(
                     early,
                     deployments.live(),
@@ -136,11 +138,12 @@ public final class KontorNode implements AutoCloseable {
                     config.node(),
                     cluster,
                     meters,
-                    parts.pause(),
+                    series,
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
             opened.push(pekko::close);
             awaitReady(pekko);
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
+            series.raise(deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = parts.webhooks().addTo(deployments.deployed());
             var ingress = Ingress.start(
                     config.http(),

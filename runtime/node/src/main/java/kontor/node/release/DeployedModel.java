@@ -31,6 +31,16 @@ public final class DeployedModel {
         return releases.model(candidate.id, candidate.code, catalog);
     }
 
+    /** Whether the businesses of the store's newest release have a noun of their own with this name. */
+    public static boolean declares(JournalStore store, String noun) {
+        var releases = new ReleaseStore(store.plain());
+        return releases.read()
+                .catalog()
+                .newest()
+                .filter(release -> releases.manifest(release.id()).nouns().containsKey(noun))
+                .isPresent();
+    }
+
     /** Whether a refusal of {@link #of} is about the businesses, rather than about the store. */
     public static boolean cannotBeLoaded(KontorException refusal) {
         return Code.Area.BUSINESS.has(refusal.code())

@@ -3,6 +3,7 @@ package kontor.node.restore;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kontor.kernel.access.KeyRingStore;
@@ -53,6 +54,13 @@ public final class AfterRestore {
         }
         EarlierList.carry(restored, wasPaused, abandoned == null ? restored : abandoned, restoredTo, found);
         writer.finish(summary.restore());
-        return summary.lines(keys.read(KeyRingStore.Version.FIRST).ring());
+        return summary.lines(keys.read(KeyRingStore.Version.FIRST).ring(), reserveInvoiceNumbers(restored, abandoned));
+    }
+
+    private static List<String> reserveInvoiceNumbers(JournalStore restored, @Nullable JournalStore abandoned) {
+        var numbers = new InvoiceNumbers(restored);
+        var lines = new ArrayList<>(abandoned == null ? List.<String>of() : numbers.reserveThoseOf(abandoned));
+        lines.addAll(numbers.lines());
+        return lines;
     }
 }

@@ -123,7 +123,7 @@ final class Withdrawals {
         return await(store.schedules()).stream().filter(ScheduleRow::paused);
     }
 
-    private static Stream<JsonNode> rows(JournalStore store, String noun) {
+    static Stream<JsonNode> rows(JournalStore store, String noun) {
         return await(store.storedNouns()).contains(noun)
                 ? Inventory.paged(cursor -> await(store.storedRows(noun, cursor)))
                 : Stream.empty();
