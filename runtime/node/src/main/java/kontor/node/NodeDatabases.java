@@ -5,15 +5,18 @@ import static kontor.kernel.port.Futures.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
-import java.util.regex.Pattern;
 import kontor.connectors.sql.JdbcUrl;
 import kontor.connectors.sql.PooledDatabases;
 import kontor.connectors.sql.SqlSettings;
 import kontor.kernel.port.Meters;
+import kontor.kernel.port.Store;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.run.Databases;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.EmbeddedDatabases;
+import kontor.node.move.SqlFiles;
 import kontor.node.restore.Timelines;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -27,19 +30,31 @@ import org.slf4j.LoggerFactory;
 /** Connects the data sources of {@code api.sql} to a node's store and data folder. */
 record NodeDatabases(NodeConfig config, PersonalStore store, Meters meters) implements PooledDatabases.Sealing {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDatabases.class);
-    private static final Pattern FILE_NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
 
-    /** Opens no connection. Refused (KON-1001) if a password cannot be read. */
+    /** Opens no connection. Refused with KON-1001 if a password cannot be read, and KON-3728 if an embedded database is lost. */
     Databases open(Secrets secrets) {
+        recorded().requirePresent();
+        try {
+            recorded().record();
+        } catch (KontorException e) {
+            // A node with a full disk still serves reads.
+            if (!Store.lacksRoom(e)) {
+                throw e;
+            }
+        }
         return new PooledDatabases(
                 config.provisions().sql().values(),
                 new PooledDatabases.Node(
                         Timelines.storeOf(store.plain()), this, this::embedded, secrets, meters, PekkoNode.CLOCK));
     }
 
+    private EmbeddedDatabases recorded() {
+        return new EmbeddedDatabases(config, store.plain());
+    }
+
     private SqlSettings embedded(String name) {
         var remedy = "; configure kontor.sql." + name;
-        if (!FILE_NAME.matcher(name).matches()) {
+        if (!SqlFiles.isName(name)) {
             throw new KontorException(
                     Code.INVALID_STEP,
                     "an embedded database is named '" + name + "'; expected up to 64 small letters, digits and '-'");
@@ -49,19 +64,32 @@ record NodeDatabases(NodeConfig config, PersonalStore store, Meters meters) impl
                     Code.NOT_CONFIGURED,
                     "the nodes of a cluster cannot share the embedded database '" + name + "'" + remedy);
         }
-        var file = config.data().toAbsolutePath().resolve("sql").resolve(name + ".db");
+        var file = SqlFiles.fileOf(SqlFiles.folderIn(config.data().toAbsolutePath()), name);
+        recorded().requirePresent();
         try {
-            PrivateFiles.make(config.data());
-            Files.createDirectories(file.getParent());
+            create(file);
         } catch (IOException e) {
             throw new KontorException(Code.SQL_UNREACHABLE, "the file " + file + " cannot be made: " + e + remedy, e);
         }
+        recorded().record();
         if (store.shared()) {
             LOG.warn("each node has its own embedded database '{}', so a failover may write twice{}", name, remedy);
             DataFolder.loadSqlite(config.data());
         }
         LOG.info("the data source '{}' is not configured, and is the embedded database {}", name, file);
-        return SqlSettings.of(name, new JdbcUrl("jdbc:sqlite:" + file.toUri()), config.retention());
+        // With this mode, a later connection does not replace a deleted file with an empty one.
+        return SqlSettings.of(name, new JdbcUrl("jdbc:sqlite:" + file.toUri() + "?mode=rw"), config.retention());
+    }
+
+    // Before the store records it, so that a crash leaves no record of a database that has never existed.
+    private void create(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            PrivateFiles.make(config.data());
+            var folder = Files.createDirectories(SqlFiles.folderIn(config.data()));
+            Files.createFile(file);
+            PrivateFiles.syncName(file);
+            PrivateFiles.syncPath(folder);
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.node.move.ShippedParts;
 import kontor.store.cut.WatchedWrites;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.KeyMirror;
@@ -35,10 +36,7 @@ public final class OpenStore {
                     WatchedWrites.ofNode(unmarked(withoutNouns(config, meters))), config.personalKeys());
         }
         var mirror = new KeyMirror(config.personalKeys(), site.backup().place());
-        Runnable flush = () -> {
-            files.flush();
-            mirror.flush();
-        };
+        var flush = new ShippedParts(config, mirror::flush, files::flush);
         var rows = config.store().open(site.beforeShipping(flush), List.of(), meters);
         var store = PersonalStore.ofNode(WatchedWrites.ofNode(unmarked(rows)), config.personalKeys(), mirror);
         if (config.cluster() != null) {

@@ -1,18 +1,16 @@
 package kontor.node.cli;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import kontor.kernel.model.Json;
+import kontor.node.cli.BackupSource.Destination;
+import kontor.node.cli.BackupSource.Snapshot;
 import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.node.config.NodeConfig;
-import kontor.node.move.CarriedFiles;
 import kontor.sdk.spi.Code;
-import kontor.store.content.FileCopies;
-import kontor.store.place.Places;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,14 +23,16 @@ import picocli.CommandLine.Parameters;
         description = {
             "Write a consistent backup of the store, whether or not the node is running.",
             "",
-            "For the embedded store, run this on the machine that has the data folder. The backup is a single file,"
-                    + " which is verified and created atomically. To restore it, copy it into an empty folder as"
-                    + " kontor.db and start a node there.",
+            "For the embedded store, run this on the machine that has the data folder. The backup is a snapshot file,"
+                    + " which is verified and created atomically, with the stored files in FILE.files and the embedded"
+                    + " databases of api.sql in FILE.sql. Restore it with ./kontor restore --from FILE.",
             "",
             "A cluster is backed up while its nodes run, as an archive in a folder or at s3://BUCKET/PATH (backup.to"
                     + " by default). Requests are delayed briefly, but not refused.",
             "",
-            "With --verify, the command tests a continuous or cluster backup: it restores the backup into the"
+            "Exits with 1 if the backup is incomplete, for example because stored files were not found.",
+            "",
+            "With --verify, the command tests a backup of any kind: it restores the backup into the"
                     + " temporary folder and reads all of its older files. Exits with 1 if it finds a problem."
         },
         footer = {
@@ -43,8 +43,6 @@ import picocli.CommandLine.Parameters;
             "  ./kontor backup --verify --conf production.conf"
         })
 final class BackupCommand extends BaseCommand {
-    private static final int KIB = 1024;
-
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
@@ -57,13 +55,13 @@ final class BackupCommand extends BaseCommand {
                             + " --verify, it means the same as --from.")
     private @Nullable String target;
 
-    @Option(names = "--verify", description = "Verify a continuous or cluster backup instead of writing a backup.")
+    @Option(names = "--verify", description = "Verify a backup instead of writing one.")
     private boolean verify;
 
     @Option(
             names = "--from",
             paramLabel = "DESTINATION",
-            description = "The backup destination to verify. The default is backup.to.")
+            description = "The backup destination or snapshot file to verify. The default is backup.to.")
     private @Nullable String from;
 
     @Option(
@@ -75,15 +73,25 @@ final class BackupCommand extends BaseCommand {
     private @Nullable Instant newerThan;
 
     @Option(
+            names = "--accept-damage",
+            description = "Exit with 0 and delete old archives even if the backup is incomplete. Use it only while the"
+                    + " store has files whose content is lost for good.")
+    private boolean acceptDamage;
+
+    @Option(
             names = "--json",
-            description = "Print a JSON object with the fields file and bytes. For a cluster, the fields are archive,"
-                    + " moment, bytes, nodes, heldMillis and dropped. With --verify, they are intact,"
-                    + " moment, entities and problems.")
+            description =
+                    "Print a JSON object with the fields file, bytes and problems. For a cluster, the fields are archive,"
+                            + " moment, bytes, nodes, heldMillis, dropped and problems. With --verify, they are intact,"
+                            + " moment, entities and problems.")
     private boolean json;
 
     @Override
     int execute() {
         if (verify) {
+            if (acceptDamage) {
+                throw usage("--accept-damage cannot be combined with --verify");
+            }
             return rehearse(folder.config());
         }
         if (newerThan != null) {
@@ -99,24 +107,40 @@ final class BackupCommand extends BaseCommand {
         if (target == null || from != null) {
             throw usage(from != null ? "--from needs --verify" : "Missing required parameter: 'FILE'; or --verify");
         }
-        return copy(folder.config(), Path.of(target));
+        var snapshot = new Snapshot(Path.of(target).toAbsolutePath().normalize());
+        return report(new SnapshotBackup(folder.config(), snapshot).make(json));
     }
 
     private int archive(NodeConfig config) {
         var place = Restoration.place(target, config)
                 .orElseThrow(() -> usage("name a folder or s3://BUCKET/PATH for the backup, or set backup.to"));
-        out().println(new ArchiveBackup(config, place, err()).make(json));
-        return ExitCode.OK;
+        return report(new ArchiveBackup(config, place, acceptDamage, err()).make(json));
+    }
+
+    private int report(MadeBackup backup) {
+        var parts = backup.parts();
+        out().println(backup.line());
+        parts.notes().forEach(note -> err().println(Text.plain(note)));
+        parts.problems().forEach(problem -> err().println(Text.plain(problem)));
+        if (parts.isComplete() || acceptDamage) {
+            return ExitCode.OK;
+        }
+        err().println(Code.BACKUP_INCOMPLETE + " the backup lacks what is named above, and no older backup was deleted;"
+                + " run the command with the nodes' configuration, on a machine that has their folders");
+        return ExitCode.REFUSED;
     }
 
     private int rehearse(NodeConfig config) {
-        var place =
-                Restoration.place(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
-        var result = ScratchFolder.use(
-                config,
-                scratch -> ArchiveRestoration.applies(config, place, null)
+        var source =
+                BackupSource.of(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
+        var result = ScratchFolder.use(config, scratch -> switch (source) {
+            case Snapshot snapshot ->
+                new SnapshotRestoration(config, snapshot, scratch, OnDamage.REFUSE, err()).rehearse();
+            case Destination(var place) ->
+                ArchiveRestoration.applies(config, place, null)
                         ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse()
-                        : new Restoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse());
+                        : new Restoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse();
+        });
         var problems = result.problems();
         var moment = result.restored().moment();
         var isStale = newerThan != null && moment.isBefore(newerThan);
@@ -139,31 +163,5 @@ final class BackupCommand extends BaseCommand {
                     + "; check that it is still being written");
         }
         return problems.isEmpty() && !isStale ? ExitCode.OK : ExitCode.REFUSED;
-    }
-
-    private int copy(NodeConfig config, Path file) {
-        long bytes = config.store().backup(config.site(), file);
-        var made = file.toAbsolutePath().normalize().toString();
-        copyFiles(config, Path.of(made + ".files"));
-        out().println(
-                        json
-                                ? Json.text(Json.object().put("file", made).put("bytes", bytes))
-                                : made + ": " + Math.ceilDiv(bytes, KIB) + " KiB");
-        var settings = config.personalKeys();
-        var keys = settings.storage().orElse(null);
-        if (keys != null && (settings.keys() == null || Files.isDirectory(settings.keys()))) {
-            err().println("personal data in it can be read only with the keys in " + keys.address()
-                    + ", which are not in the backup; see docs/personal-data.md");
-        }
-        return ExitCode.OK;
-    }
-
-    // After the snapshot, so that every file to which it refers is there.
-    private void copyFiles(NodeConfig config, Path beside) {
-        new FileCopies(CarriedFiles.placeOf(config), Places.folder(beside), beside.resolveSibling(".")).copyMissing();
-        if (Files.exists(beside)) {
-            err().println("the stored files are in " + beside + "; restore that folder as " + FileCopies.FOLDER
-                    + ", beside kontor.db");
-        }
     }
 }

@@ -59,6 +59,11 @@ final class MoveCommand extends BaseCommand {
                     + " database that --to configures.")
     private boolean keys;
 
+    @Option(
+            names = "--accept-damage",
+            description = "Finish the move even if stored files or embedded databases of the source cannot be found.")
+    private boolean acceptDamage;
+
     @Override
     int execute() {
         if ((data == null && conf == null) || unmark == (to != null) || (keys && unmark)) {
@@ -122,6 +127,11 @@ final class MoveCommand extends BaseCommand {
             line.clear();
             out().println(Text.plain(text));
             out().flush();
+        }
+
+        @Override
+        public boolean acceptsLoss() {
+            return acceptDamage;
         }
     }
 }

@@ -1,8 +1,13 @@
 package kontor.node.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
 import kontor.kernel.model.Json;
+import kontor.node.cli.BackupSource.Destination;
+import kontor.node.cli.BackupSource.Snapshot;
 import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
@@ -15,12 +20,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Restores a continuous backup, or a cluster's. */
+/** Restores a backup of any kind. */
 @Command(
         name = "restore",
         description = {
             "Restore a continuous backup into an empty data folder, at its latest state or at an earlier time"
                     + " (point-in-time recovery).",
+            "A snapshot file is also restored into an empty data folder, with FILE.files and FILE.sql.",
             "A cluster backup can be restored into any empty store, which you select with --data or --conf.",
             "",
             "The restored store is verified, and the backup is never modified. If a backup file is missing, truncated"
@@ -30,6 +36,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  ./kontor restore --from /backups/kontor --data data",
+            "  ./kontor restore --from /backups/kontor-2026-11-29.db --data data",
             "  ./kontor restore --conf production.conf --at '2026-11-29 14:01 Europe/Berlin'"
         })
 final class RestoreCommand extends BaseCommand {
@@ -40,7 +47,7 @@ final class RestoreCommand extends BaseCommand {
             names = "--from",
             paramLabel = "DESTINATION",
             description =
-                    "The backup destination to restore from: a folder or s3://BUCKET/PATH. The default is backup.to.")
+                    "The backup to restore from: a folder, s3://BUCKET/PATH or a snapshot file. The default is backup.to.")
     private @Nullable String from;
 
     @Option(
@@ -65,9 +72,12 @@ final class RestoreCommand extends BaseCommand {
     @Override
     int execute() {
         var config = folder.config();
-        var place = Restoration.place(from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
+        var source = BackupSource.of(from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
         try {
-            return restore(config, place);
+            return switch (source) {
+                case Destination(var place) -> restore(config, place);
+                case Snapshot snapshot -> restore(config, snapshot);
+            };
         } catch (IOException e) {
             throw new KontorException(
                     Code.FOLDER_UNUSABLE,
@@ -82,15 +92,38 @@ final class RestoreCommand extends BaseCommand {
             return restoreShared(config, place);
         }
         var _ = Restoration.backupOf(config);
+        return restoreFolder(
+                config,
+                Set.of(),
+                "an archive",
+                work -> archived
+                        ? new ArchiveRestoration(config, place, work, onDamage(), err()).restore(at)
+                        : new Restoration(config, place, work, onDamage(), err()).restore(at));
+    }
+
+    // A snapshot has no keys, so their folder may be in the data folder already.
+    private int restore(NodeConfig config, Snapshot snapshot) throws IOException {
+        var _ = Snapshot.readerOf(config);
+        var keys = Optional.ofNullable(config.personalKeys().keys())
+                .filter(Files::isDirectory)
+                .flatMap(path -> RestoredParts.withinData(config, path))
+                .map(path -> Set.of(path.getName(0).toString()));
+        return restoreFolder(
+                config,
+                keys.orElse(Set.of()),
+                "a snapshot",
+                work -> new SnapshotRestoration(config, snapshot, work, onDamage(), err()).restore(at));
+    }
+
+    private int restoreFolder(
+            NodeConfig config, Set<String> kept, String origin, ScratchFolder.Work<Restoration.Result> restoration)
+            throws IOException {
         var data = config.data().toAbsolutePath().normalize();
-        try (var target = new RestoreFolder(data)) {
-            var restoration = new Restoration(config, place, target.work(), onDamage(), err());
-            var result = archived
-                    ? new ArchiveRestoration(config, place, target.work(), onDamage(), err()).restore(at)
-                    : restoration.restore(at);
+        try (var target = new RestoreFolder(data, kept)) {
+            var result = restoration.in(target.work());
             requireAccepted(result, data + " is left empty; put back what is named above, or");
-            target.complete(restoration.folder());
-            print(data.toString(), result);
+            target.complete(RestoredParts.folderIn(target.work()));
+            print(data.toString(), result, origin);
             return ExitCode.OK;
         }
     }
@@ -99,7 +132,7 @@ final class RestoreCommand extends BaseCommand {
         var result = ScratchFolder.use(
                 config, work -> new ArchiveRestoration(config, place, work, onDamage(), err()).restore(at));
         requireAccepted(result, "no node starts on " + config.store().place() + "; drop it, and");
-        print(config.store().place(), result);
+        print(config.store().place(), result, "an archive");
         return ExitCode.OK;
     }
 
@@ -117,7 +150,7 @@ final class RestoreCommand extends BaseCommand {
         }
     }
 
-    private void print(String data, Restoration.Result result) {
+    private void print(String data, Restoration.Result result, String origin) {
         var restored = result.restored();
         out().println(
                         json
@@ -128,7 +161,7 @@ final class RestoreCommand extends BaseCommand {
                                         .put("entities", result.entities())
                                         .set("problems", Json.of(result.problems())))
                                 : Text.plain(data) + " is restored to " + restored.moment() + " ("
-                                        + (restored.timeline() == 0 ? "an archive" : "timeline " + restored.timeline())
+                                        + (restored.timeline() == 0 ? origin : "timeline " + restored.timeline())
                                         + (restored.isNewest() ? ", the newest state" : "") + "); " + result.verdict());
         result.remarks().forEach(remark -> (json ? err() : out()).println(Text.plain(remark)));
     }

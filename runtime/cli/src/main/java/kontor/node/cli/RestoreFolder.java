@@ -24,12 +24,14 @@ final class RestoreFolder implements AutoCloseable {
     private static final Set<String> HARMLESS = Set.of(LOCK, "lost+found", "cache", "native");
 
     private final Path data;
+    private final Set<String> kept;
     private final FileChannel lock;
     private boolean isComplete;
 
-    /** Refused with KON-3725 unless the folder is missing, empty, or that of an interrupted restore. */
-    RestoreFolder(Path data) throws IOException {
+    /** Refused with KON-3725 unless the folder is missing, empty, or that of an interrupted restore. It may also have the kept names. */
+    RestoreFolder(Path data, Set<String> kept) throws IOException {
         this.data = data;
+        this.kept = kept;
         PrivateFiles.make(data);
         requireEmpty();
         this.lock = FileChannel.open(data.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -58,7 +60,7 @@ final class RestoreFolder implements AutoCloseable {
 
     private void requireEmpty() throws IOException {
         var found = names(data).stream()
-                .filter(name -> !HARMLESS.contains(name) && !name.startsWith("kontor-jars-"))
+                .filter(name -> !HARMLESS.contains(name) && !kept.contains(name) && !name.startsWith("kontor-jars-"))
                 .toList();
         if (!found.isEmpty() && !Files.isDirectory(work())) {
             throw new KontorException(

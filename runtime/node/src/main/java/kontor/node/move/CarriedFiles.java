@@ -14,6 +14,7 @@ import kontor.sdk.spi.Code;
 import kontor.store.content.BackedUpFiles;
 import kontor.store.content.FileCopies;
 import kontor.store.journal.JournalStore;
+import kontor.store.journal.PlainJournal;
 import kontor.store.personal.ForgottenFiles;
 import kontor.store.personal.PersonalSettings;
 import kontor.store.place.Place;
@@ -54,6 +55,17 @@ public record CarriedFiles(JournalStore store, PersonalSettings keys, Path spool
         return missing(() -> place, forgotten -> FileCopies.lacking(store, place, forgotten));
     }
 
+    /** Checks that a place has all files of a journal. The keys are needed only if it lacks some. */
+    public static Optional<String> check(PlainJournal journal, PersonalSettings keys, Place place) {
+        var ids = FileCopies.lacking(journal, place);
+        if (ids.isEmpty()) {
+            return Optional.empty();
+        }
+        try (var forgotten = new ForgottenFiles(journal, keys)) {
+            return sentence(() -> place, ids.stream().filter(forgotten.negate()).toList());
+        }
+    }
+
     /** Deletes from a backup the files that are forgotten, or that none of its moments needs. */
     public void prune(BackedUpFiles backup, Instant now, Duration retention) {
         if (exist()) {
@@ -68,13 +80,16 @@ public record CarriedFiles(JournalStore store, PersonalSettings keys, Path spool
             return Optional.empty();
         }
         try (var forgotten = new ForgottenFiles(store, keys)) {
-            var ids = search.apply(forgotten);
-            return ids.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Code.FILES_NOT_COPIED + " " + place.get().address() + " lacks the content of "
-                            + ids.size()
-                            + " of the files: " + String.join(", ", ids.subList(0, Math.min(MAX_NAMED, ids.size())))
-                            + (ids.size() > MAX_NAMED ? ", …" : ""));
+            return sentence(place, search.apply(forgotten));
         }
+    }
+
+    private static Optional<String> sentence(Supplier<Place> place, List<String> ids) {
+        return ids.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Code.FILES_NOT_COPIED + " " + place.get().address() + " lacks the content of "
+                        + ids.size()
+                        + " of the files: " + String.join(", ", ids.subList(0, Math.min(MAX_NAMED, ids.size())))
+                        + (ids.size() > MAX_NAMED ? ", …" : ""));
     }
 }

@@ -14,6 +14,9 @@ import kontor.kernel.archive.ItemSink;
 import kontor.node.JournalKeyRing;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
+import kontor.node.move.CopiedParts.Incomplete;
+import kontor.node.move.CopiedParts.LeftOut;
+import kontor.node.move.CopiedParts.Outcome;
 import kontor.node.move.Mark.State;
 import kontor.node.restore.Timelines;
 import kontor.pekko.PekkoNode;
@@ -39,6 +42,11 @@ public final class Move {
 
         /** Takes a line that stays: the end of a step, or something to be done. */
         void say(String line);
+
+        /** Whether the move may end although files or databases of the source cannot be found. */
+        default boolean acceptsLoss() {
+            return false;
+        }
     }
 
     private final NodeConfig from;
@@ -178,14 +186,15 @@ public final class Move {
         }
         var businesses = from.businesses().isEmpty() ? to.businesses() : from.businesses();
         try (var filling = new Filling(target, shards, businesses, marks.target(), listener::say)) {
-            if (marks.target().state() == State.FILLING) {
-                // Applies whatever a node that was killed has left in the logs of the shards.
-                source.archive().own(shards);
-                copy(filling);
-                compare(filling);
-                filling.compared();
-            }
-            copyFiles(keys, sql);
+            requireAccepted(new CopiedParts().copy(part -> switch (part) {
+                case ROWS -> copyRows(filling);
+                case KEYS -> {
+                    copyKeys(keys, listener);
+                    yield Outcome.COPIED;
+                }
+                case FILES -> copyStoredFiles();
+                case DATABASES -> copyDatabases(sql);
+            }));
             filling.finish();
             carryRestore();
             marks.source().in(State.LEFT).write(source.plain());
@@ -193,6 +202,29 @@ public final class Move {
         }
         listener.say(
                 "moved to " + place(to) + "; start the node there. The source is marked, and no node starts on it");
+    }
+
+    private Outcome copyRows(Filling filling) {
+        if (filling.mark().state() == State.FILLING) {
+            // Applies whatever a node that was killed has left in the logs of the shards.
+            source.archive().own(shards);
+            copy(filling);
+            compare(filling);
+            filling.compared();
+        }
+        return Outcome.COPIED;
+    }
+
+    // A move that has ended copies nothing when it is repeated, so a folder that is not mounted must stop it here.
+    private void requireAccepted(CopiedParts parts) {
+        parts.notes().forEach(listener::say);
+        if (!parts.isComplete() && !listener.acceptsLoss()) {
+            throw new KontorException(
+                    Code.BACKUP_INCOMPLETE,
+                    "the move is not finished: " + String.join("; ", parts.problems())
+                            + ". Put back what is missing and repeat the command, or repeat it with --accept-damage");
+        }
+        parts.problems().forEach(listener::say);
     }
 
     private record Marks(Mark source, Mark target) {}
@@ -291,9 +323,7 @@ public final class Move {
         }
     }
 
-    private void copyFiles(KeyMove keys, SqlFiles sql) throws IOException {
-        copyKeys(keys, listener);
-        copyStoredFiles();
+    private Outcome copyDatabases(SqlFiles sql) throws IOException {
         for (var name : sql.copy()) {
             listener.say("the embedded database '" + name + "' of api.sql is in "
                     + SqlFiles.folderIn(to.data())
@@ -302,21 +332,31 @@ public final class Move {
                                     + " kontor.sql." + name
                             : ""));
         }
+        var folder = SqlFiles.folderIn(from.data());
+        var missing = new EmbeddedDatabases(from, source.plain()).missingIn(folder);
+        if (missing.isEmpty()) {
+            return Outcome.COPIED;
+        }
+        var lack = Code.EMBEDDED_DATABASE_MISSING + " " + folder + " lacks " + EmbeddedDatabases.describe(missing);
+        return source.shared()
+                ? new LeftOut(lack + "; each node of the source has its own")
+                : new Incomplete(List.of(lack));
     }
 
-    private void copyStoredFiles() {
+    private Outcome copyStoredFiles() {
         var files = new CarriedFiles(source, from.personalKeys(), FilesSection.spool(to));
         if (!files.exist()) {
-            return;
+            return Outcome.COPIED;
         }
         var here = CarriedFiles.placeOf(from);
         var there = CarriedFiles.placeOf(to);
         listener.progress("copying the files");
-        files.copy(() -> here, () -> there).ifPresent(listener::say);
-        if (!here.address().equals(there.address())) {
+        var missing = files.copy(() -> here, () -> there);
+        if (missing.isEmpty() && !here.address().equals(there.address())) {
             listener.say("the files are copied to " + there.address() + ". Erasure does not affect those in "
                     + here.address());
         }
+        return Outcome.unless(missing.stream().toList());
     }
 
     private static boolean copyKeys(KeyMove keys, Listener listener) throws IOException {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.files.PrivateFiles;
@@ -12,10 +13,40 @@ import kontor.store.files.PrivateFiles;
 /** The embedded databases of {@code api.sql}, in the data folders of a source and a target. */
 public record SqlFiles(Path source, Path target) {
     private static final String FOLDER = "sql";
+    private static final String SUFFIX = ".db";
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
+
+    /** Whether an embedded database may have this name. */
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
 
     /** Returns the folder of these databases in a data folder. */
     public static Path folderIn(Path data) {
         return data.resolve(FOLDER);
+    }
+
+    /** Returns the file of a database in a folder of databases. */
+    public static Path fileOf(Path folder, String name) {
+        return folder.resolve(name + SUFFIX);
+    }
+
+    /** Returns the sorted names of the databases in a folder of databases, which need not exist. Refused with KON-3005. */
+    public static List<String> namesIn(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (var all = Files.list(folder)) {
+            return all.filter(Files::isRegularFile)
+                    .map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.endsWith(SUFFIX))
+                    .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                    .filter(SqlFiles::isName)
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new KontorException(Code.FOLDER_UNUSABLE, folder + " cannot be read: " + e + "; check its owner", e);
+        }
     }
 
     private List<Path> files() throws IOException {
@@ -57,10 +88,6 @@ public record SqlFiles(Path source, Path target) {
                 PrivateFiles.syncPath(target.resolve(FOLDER));
             }
         }
-        return files().stream()
-                .map(file -> String.valueOf(file.getFileName()))
-                .filter(name -> name.endsWith(".db"))
-                .map(name -> name.substring(0, name.length() - ".db".length()))
-                .toList();
+        return namesIn(folderIn(source));
     }
 }

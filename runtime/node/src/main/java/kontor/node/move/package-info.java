@@ -1,6 +1,7 @@
 /**
  * Internal: moves a store into another, fills a store from items, and keeps nodes away from both meanwhile. Begin with
- * {@link kontor.node.move.Move}, and see docs/internals/archive.md.
+ * {@link kontor.node.move.Move}, and see docs/internals/archive.md. {@link kontor.node.move.StorePart} lists what every copy of a store takes
+ * along, also a backup.
  */
 @NullMarked
 package kontor.node.move;

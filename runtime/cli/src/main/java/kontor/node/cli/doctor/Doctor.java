@@ -71,8 +71,8 @@ public final class Doctor {
             if (Files.isDirectory(databases)) {
                 checks.add(Diagnosis.note(
                         "backup of api.sql",
-                        "the backup lacks the embedded databases in " + databases,
-                        "copy each with sqlite3 FILE \".backup COPY\", or configure a server as kontor.sql.NAME"));
+                        "the continuous backup lacks the embedded databases in " + databases,
+                        "take snapshots with ./kontor backup FILE, or configure a server as kontor.sql.NAME"));
             }
         }
         checks.add(PortCheck.of(config.http()));

@@ -13,6 +13,7 @@ import kontor.kernel.port.NodePause;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
+import kontor.node.move.EmbeddedDatabases;
 import kontor.node.move.NodePresence;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
@@ -53,11 +54,22 @@ final class StoreChecks {
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             checks.addAll(pause(store));
+            checks.addAll(databases(store));
             return checks;
         } catch (KontorException e) {
             return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
                     ? List.of(Diagnosis.failed("store", e.toString(), "see docs/move.md"))
                     : configured.explain(e);
+        }
+    }
+
+    private List<Diagnosis> databases(JournalStore store) {
+        try {
+            new EmbeddedDatabases(config, store.plain()).requirePresent();
+            return List.of();
+        } catch (KontorException e) {
+            return List.of(
+                    Diagnosis.failed("embedded databases", e.toString(), "see docs/backup.md#embedded-databases"));
         }
     }
 
