@@ -6,6 +6,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
+import kontor.node.move.ShippedParts;
 import kontor.node.ownership.StorageOwnership;
 import kontor.store.cut.WatchedWrites;
 import kontor.store.journal.JournalStore;
@@ -37,10 +38,7 @@ public final class OpenStore {
         }
         var mirror = new KeyMirror(
                 config.personalKeys(), ownership.backup(site.backup().place()));
-        Runnable flush = () -> {
-            files.flush();
-            mirror.flush();
-        };
+        var flush = new ShippedParts(config, mirror::flush, files::flush);
         var mirrors = Stream.concat(files.mirror().stream(), Stream.of(mirror)).toList();
         var rows = config.store().open(site.beforeShipping(flush).inspecting(mirrors), List.of(), meters);
         var store = PersonalStore.ofNode(identified(rows, ownership), ownership.keys(), mirror);
