@@ -1,6 +1,5 @@
 package kontor.ingress;
 
-import io.helidon.webserver.WebServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -56,13 +55,11 @@ import kontor.ingress.routes.operations.SignInRoutes;
 import kontor.ingress.routes.operations.WhatIfRoutes;
 import kontor.ingress.routes.tables.TableRoutes;
 import kontor.ingress.server.ActiveRequests;
-import kontor.ingress.server.IoWatchdog;
 import kontor.ingress.server.RequestGuard;
 import kontor.ingress.server.RequestHandler;
 import kontor.ingress.server.WebServers;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.access.TaskSignatures;
-import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Model;
@@ -71,27 +68,22 @@ import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's HTTP server. It is started after all other parts of the node, and stopped first. */
+/** A node's HTTP API. It takes over the {@link HttpPort} after all other parts of the node have started, and is stopped first. */
 public final class Ingress implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
-    /** A client that neither sends nor reads for this long is disconnected. */
-    private static final Duration IO_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private final IngressSettings settings;
     private final ActiveRequests activeRequests = new ActiveRequests();
     private final PrometheusMetrics metrics;
-    private final IoWatchdog watchdog = new IoWatchdog(IO_TIMEOUT);
     private final EventStreams streams;
     private final Sampler sampler;
-    private final WebServer server;
+    private final HttpPort port;
     private final RequestHandler handler;
     private final Function<Deployed, Router> routers;
     private final IdempotentReplies replies = new IdempotentReplies();
@@ -104,7 +96,7 @@ public final class Ingress implements AutoCloseable {
     private volatile List<String> problems = List.of();
 
     private Ingress(
-            IngressSettings settings,
+            HttpPort port,
             Deployed first,
             Gateway gateway,
             Store store,
@@ -113,7 +105,8 @@ public final class Ingress implements AutoCloseable {
             NodeMeters meters,
             Keys keys,
             @Nullable TaskSignatures signatures) {
-        this.settings = settings;
+        this.port = port;
+        this.settings = port.settings;
         this.signatures = signatures;
         this.anonymous = new AnonymousLimit(settings.customers().perMinute(), System::nanoTime);
         var oidc = settings.access().oidc();
@@ -146,9 +139,8 @@ public final class Ingress implements AutoCloseable {
                     embedder,
                     deployed));
         };
-        this.handler =
-                new RequestHandler(routers.apply(first), guard, activeRequests, metrics, watchdog, settings.madeUp());
-        this.server = WebServers.create(settings, watchdog, handler);
+        this.handler = new RequestHandler(
+                routers.apply(first), guard, activeRequests, metrics, port.watchdog, settings.madeUp());
     }
 
     /** Loads the server's classes on another thread, so that a later start is faster. */
@@ -234,23 +226,30 @@ public final class Ingress implements AutoCloseable {
             NodeMeters meters,
             Keys keys,
             @Nullable TaskSignatures signatures) {
-        settings.check(keys.ring().closed());
-        var ingress = new Ingress(settings, deployed, gateway, store, clock, embedder, meters, keys, signatures);
+        var port = HttpPort.open(settings);
         try {
-            ingress.server.start();
-            // Helidon does not throw if it cannot listen; it logs the reason and returns.
-            if (!ingress.server.isRunning()) {
-                throw new IllegalStateException("the port is in use, or the address is not one of this machine");
-            }
-            ingress.sampler.start();
+            return start(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
         } catch (RuntimeException e) {
-            ingress.close();
-            throw new KontorException(
-                    Code.HTTP_PORT_TAKEN,
-                    "cannot listen on " + settings.host() + ":" + settings.port() + ": " + reason(e)
-                            + "; stop what uses the port, or choose another one (KONTOR_HTTP_PORT)",
-                    e);
+            port.close();
+            throw e;
         }
+    }
+
+    /** Serves the API on a port that is already open, and closes that port when it is closed itself. */
+    public static Ingress start(
+            HttpPort port,
+            Deployed deployed,
+            Gateway gateway,
+            Store store,
+            InstantSource clock,
+            Embedder embedder,
+            NodeMeters meters,
+            Keys keys,
+            @Nullable TaskSignatures signatures) {
+        port.refuseOpenAccess(keys);
+        var ingress = new Ingress(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
+        ingress.sampler.start();
+        port.handOver(ingress.handler);
         LOG.info("listening on {}", ingress.url());
         return ingress;
     }
@@ -264,10 +263,6 @@ public final class Ingress implements AutoCloseable {
      */
     public void keepFigures(Path folder, @Nullable String node) {
         sampler.persistIn(folder, node == null ? "figures" : "figures-" + node.replaceAll("[^A-Za-z0-9.-]", "_"));
-    }
-
-    private static String reason(Throwable failure) {
-        return String.valueOf(Thrown.causes(failure).toList().getLast().getMessage());
     }
 
     // The order matters: if two patterns match a path, the earlier one wins.
@@ -327,7 +322,7 @@ public final class Ingress implements AutoCloseable {
 
     /** Returns the port that the server listens on. */
     public int port() {
-        return server.port();
+        return port.number();
     }
 
     /** Returns the server's URL, such as {@code http://127.0.0.1:8080}. */
@@ -354,8 +349,7 @@ public final class Ingress implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         sampler.close();
-        server.stop();
-        watchdog.close();
+        port.close();
         metrics.close();
     }
 }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node: store, shards and HTTP, started in this order and stopped in reverse. */
+/** A running node. It opens its HTTP port and its store, joins its cluster, deploys its release, starts its shards, and then serves. */
 public final class KontorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -83,7 +83,7 @@ public final class KontorNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node and waits until it accepts messages.
+     * Starts a node and waits until it accepts messages. A start that is refused has deployed nothing.
      *
      * <p>Refused with KON-1033 (a business cannot be loaded), KON-11xx (businesses do not fit together), KON-1112 (open
      * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207
@@ -121,20 +121,21 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
+        var embedder = new MiniLm();
+        NodeEntry.checkConnectors(config, embedder);
         var opened = new ArrayDeque<Runnable>();
         try {
-            var parts = NodeParts.open(config, candidate, meters, paused, opened);
+            var entry = new NodeEntry(config, early, cluster);
+            opened.push(entry::close);
+            var parts = NodeParts.open(config, candidate, meters, paused, opened, entry);
             var store = parts.store();
             var deployments = parts.deployments();
-            var embedder = new MiniLm();
             var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var pekko = PekkoNode.start(
-                    early,
+                    entry.joining(),
                     deployments.live(),
                     parts.files().watching(store, deployments.live()::get),
                     connectors(config, deployments, embedder, parts, signatures),
-                    config.node(),
-                    cluster,
                     meters,
                     parts.pause(),
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
@@ -143,7 +144,7 @@ public final class KontorNode implements AutoCloseable {
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = parts.webhooks().addTo(deployments.deployed());
             var ingress = Ingress.start(
-                    config.http(),
+                    entry.port(),
                     deployed,
                     pekko.gateway(),
                     store,

@@ -31,7 +31,12 @@ record NodeParts(
 
     /** Pushes onto {@code opened} how each part is closed, for a start that fails here or later. */
     static NodeParts open(
-            NodeConfig config, Candidate candidate, NodeMeters meters, boolean paused, Deque<Runnable> opened) {
+            NodeConfig config,
+            Candidate candidate,
+            NodeMeters meters,
+            boolean paused,
+            Deque<Runnable> opened,
+            NodeEntry entry) {
         boolean inCluster = config.cluster() != null;
         var links = new NodeLinks(config);
         var files = new NodeFiles(config, links::address);
@@ -45,7 +50,12 @@ record NodeParts(
         var vendors = Vendors.open(config);
         opened.push(vendors::close);
         var deployments = new Deployments(
-                config, store, candidate, new NodeDatabases(config, store, meters)::open, files.open(store));
+                config,
+                store,
+                candidate,
+                new NodeDatabases(config, store, meters)::open,
+                files.open(store),
+                () -> entry.admit(keys));
         opened.push(deployments::close);
         Logs.strike(deployments.provisions().secrets());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);

@@ -8,6 +8,7 @@ import kontor.kernel.run.Provisions;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.setup.Setup;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The model that a node runs, which a deployment replaces. While it is being replaced no model is current: runs stop at their
@@ -31,6 +32,20 @@ public final class LiveModel extends Setup {
         /** The settings, secrets and resources of the releases. */
         default Provisions provisions() {
             return Provisions.none();
+        }
+    }
+
+    /** The place of the model in an actor system that starts before the model is deployed. */
+    static final class Slot extends Setup {
+        private volatile @Nullable LiveModel model;
+
+        void fill(LiveModel deployed) {
+            model = deployed;
+        }
+
+        @Nullable
+        LiveModel model() {
+            return model;
         }
     }
 

@@ -20,7 +20,6 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes messages between nodes as JSON, under versioned logical names. All other types are local: sending one is a
@@ -72,13 +71,15 @@ final class NodeSerializer extends SerializerWithStringManifest {
 
     private final JsonMapper mapper;
     private final ExtendedActorSystem system;
-    private final @Nullable LiveModel models;
+    private final LiveModel.Slot slot;
 
     /** Called by Pekko. */
     NodeSerializer(ExtendedActorSystem system) {
         this.mapper = NodeJson.mapper(system);
         this.system = system;
-        this.models = system.settings().setup().get(LiveModel.class).orElse(null);
+        var setup = system.settings().setup();
+        this.slot = setup.get(LiveModel.Slot.class).orElseGet(LiveModel.Slot::new);
+        setup.get(LiveModel.class).ifPresent(slot::fill);
     }
 
     @Override
@@ -115,6 +116,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             throw new NotSerializableException(
                     "another node sent a '" + manifest + "', which this version does not know");
         }
+        var models = slot.model();
         if (models != null && deploymentOf(bytes) > models.get().deployment().number()) {
             // An answer is not deferred: its run restarts before acting on it.
             var reached = models.reach(deploymentOf(bytes));
@@ -132,6 +134,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
     }
 
     private byte[] stamped(byte[] json) {
+        var models = slot.model();
         long deployment = models == null ? 0 : models.get().deployment().number();
         if (deployment == 0 || json.length <= "{}".length()) {
             return json;

@@ -8,9 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
@@ -22,18 +19,13 @@ import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardCommand;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.remote.RemoteTransportException;
 import org.jspecify.annotations.Nullable;
 
 /** A running node: the actor system, its shards, and the gateway. */
@@ -47,12 +39,10 @@ public final class PekkoNode implements AutoCloseable {
      */
     public static final Clock CLOCK = Clock.tickMillis(ZoneOffset.UTC);
 
-    /** Longer than all phases of Pekko's shutdown may take together. */
-    private static final Duration STOP = Duration.ofSeconds(80);
-
     /** How long runs give way to a takeover at most. */
     private static final Duration TAKEOVER = Duration.ofSeconds(30);
 
+    private final Joining joining;
     private final ActorSystem<Void> system;
     private final NodeContext context;
     private final Membership membership;
@@ -62,11 +52,13 @@ public final class PekkoNode implements AutoCloseable {
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile boolean closing;
 
-    private PekkoNode(ActorSystem<Void> system, NodeContext context, Membership membership, @Nullable RosterSeat seat) {
-        this.seat = seat;
-        this.system = system;
+    private PekkoNode(Joining joining, NodeContext context) {
+        var member = joining.member();
+        this.joining = joining;
+        this.seat = member.seat();
+        this.system = member.system();
         this.context = context;
-        this.membership = membership;
+        this.membership = member.membership();
         this.probe = context.settings().clustered() ? new ShardProbe(context, membership, KEY) : null;
         this.gateway = new LocalGateway(context, membership, probe);
     }
@@ -134,7 +126,7 @@ public final class PekkoNode implements AutoCloseable {
 
     /** Begins to start the actor system of a single node. */
     public static EarlySystem early(NodeSettings settings) {
-        return new EarlySystem(() -> system(ActorSystemSetup.empty(), settings, null));
+        return new EarlySystem(() -> Joining.system(ActorSystemSetup.empty(), settings, null));
     }
 
     /** Starts a node on the actor system that {@link #early} has begun; without one, on a new one. */
@@ -148,45 +140,33 @@ public final class PekkoNode implements AutoCloseable {
             Meters meters,
             NodePause pause,
             Consumer<ActorSystem<?>> install) {
-        if (settings.clustered() != (cluster != null)) {
-            throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
-        }
-        var seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
-        var setup = seat == null ? ActorSystemSetup.create(model) : ActorSystemSetup.create(model, seat);
-        ActorSystem<Void> system = early == null ? system(setup, settings, cluster) : early.await();
+        var joining = new Joining(early, settings, cluster);
         try {
-            install.accept(system);
-            var membership = new Membership(system, cluster);
-            membership.join(seat);
-            var context = shards(system, model, store, byName(connectors), settings, meters, pause);
-            var node = new PekkoNode(system, context, membership, seat);
-            node.watch();
-            node.wake();
-            return node;
+            return start(joining, model, store, connectors, meters, pause, install);
         } catch (RuntimeException e) {
-            system.terminate();
-            if (seat != null) {
-                seat.close();
-            }
+            joining.close();
             throw e;
         }
     }
 
-    private static ActorSystem<Void> system(
-            ActorSystemSetup setup, NodeSettings settings, @Nullable ClusterSettings cluster) {
-        var bootstrap = BootstrapSetup.create(SystemConfig.of(settings, cluster));
-        try {
-            return ActorSystem.create(Behaviors.empty(), SYSTEM, setup.and(bootstrap));
-        } catch (RemoteTransportException e) {
-            var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
-            throw new KontorException(
-                    Code.CLUSTER_PORT_TAKEN,
-                    "the node cannot listen for other nodes at " + where + ": "
-                            + (e.getCause() == null ? e : e.getCause()).getMessage()
-                            + "; stop what listens there, or set KONTOR_CLUSTER_PORT, or KONTOR_CLUSTER_BIND to an address of"
-                            + " this machine",
-                    e);
-        }
+    /** Starts the shards of a node, which joins first unless it has done so. Closing the node ends its membership. */
+    public static PekkoNode start(
+            Joining joining,
+            LiveModel model,
+            Store store,
+            Collection<? extends Connector> connectors,
+            Meters meters,
+            NodePause pause,
+            Consumer<ActorSystem<?>> install) {
+        joining.models.fill(model);
+        joining.join();
+        var system = joining.member().system();
+        install.accept(system);
+        var node = new PekkoNode(
+                joining, shards(system, model, store, byName(connectors), joining.settings, meters, pause));
+        node.watch();
+        node.wake();
+        return node;
     }
 
     // Detects that the node has been removed from the cluster.
@@ -337,18 +317,6 @@ public final class PekkoNode implements AutoCloseable {
     @Override
     public void close() {
         closing = true;
-        // Waits for the shutdown phases, not for the end of the actor system: after a failed TLS handshake, Pekko's
-        // transport may
-        // never stop. The last phase times out, and by then all shards have been handed over.
-        var stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.actorSystemTerminateReason());
-        try (seat) {
-            stopped.toCompletableFuture().get(STOP.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new IllegalStateException("the actor system did not stop within " + STOP.toSeconds() + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        }
+        joining.close();
     }
 }

@@ -26,7 +26,8 @@ public final class WebServers {
     }
 
     /** Returns a server, not yet started, that passes every request to the handler. Waits for {@link #loadClasses}. */
-    public static synchronized WebServer create(IngressSettings settings, IoWatchdog watchdog, RequestHandler handler) {
+    public static synchronized WebServer create(
+            IngressSettings settings, IoWatchdog watchdog, StartingHandler handler) {
         var direct = DirectHandlers.builder();
         for (var event : DirectHandler.EventType.values()) {
             direct.addHandler(event, new ProtocolErrorHandler());

@@ -79,6 +79,17 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
             Candidate first,
             Function<Secrets, Databases> databases,
             ServedFiles files) {
+        this(config, store, first, databases, files, () -> {});
+    }
+
+    /** Deploys a node's first release if {@code admit} returns, which is called after the checks and before any change. */
+    public Deployments(
+            NodeConfig config,
+            JournalStore store,
+            Candidate first,
+            Function<Secrets, Databases> databases,
+            ServedFiles files,
+            Runnable admit) {
         this.files = files;
         this.config = config;
         this.store = store;
@@ -89,7 +100,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
                 new StoreInventory(store, releases, true, config.provisions().names());
         this.loader = new ReleaseLoader(releases, config.data());
         var result = new Rollout(config, store, releases, new StoreInventory(store, releases, false))
-                .deploy(first, () -> {});
+                .deploy(first, admit, () -> {});
         this.firstReport = result.report();
         this.running = running(new ReleaseLoader.Loaded(first.businesses, first.code), result.catalog());
         this.live = new LiveModel(result.model(), this);
@@ -161,7 +172,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     public synchronized ChangeReport deploy(Candidate candidate) {
         var paused = new AtomicBoolean();
         try {
-            var result = new Rollout(config, store, releases, inventory).deploy(candidate, () -> {
+            var result = new Rollout(config, store, releases, inventory).deploy(candidate, () -> {}, () -> {
                 paused.set(true);
                 live.pause();
             });

@@ -49,14 +49,21 @@ final class Rollout {
     /**
      * Refused with KON-1112, KON-1115, KON-1118 or KON-1119 before anything is changed.
      *
+     * @param admit called before the store is changed, and again before the release is recorded; it may wait or refuse
      * @param pause called before the tables change
      */
-    Result deploy(Candidate candidate, Runnable pause) {
+    Result deploy(Candidate candidate, Runnable admit, Runnable pause) {
         while (true) {
             var before = releases.read();
             var catalog = before.catalog();
             if (catalog.isNewest(candidate.id)) {
-                return redeploy(candidate, catalog, pause);
+                var same = redeploy(candidate, catalog);
+                if (!isAdmitted(admit, before)) {
+                    continue;
+                }
+                pause.run();
+                store.adopt(same.model());
+                return same;
             }
             var check = candidate.check(inventory, MAX_RUNS, this::progress);
             var report = check.report();
@@ -65,6 +72,9 @@ final class Rollout {
             check.data().refuseUnreadable();
             var model = releases.model(candidate.id, candidate.code, catalog);
             refuseLosses(model, report);
+            if (!isAdmitted(admit, before)) {
+                continue;
+            }
             var release = releases.upload(candidate, catalog);
             new SubscriptionNames(store.plain()).keep(inventory, model);
             pause.run();
@@ -74,6 +84,7 @@ final class Rollout {
                     .forEach(noun ->
                             await(store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
             catalog.newest().ifPresent(last -> store.refill(last.deployedAt()));
+            admit.run();
             var next = catalog.with(release.deployed(model.lineage(), PekkoNode.CLOCK.instant()), report.lines());
             if (releases.replace(before, next)) {
                 return new Result(releases.model(candidate.id, candidate.code, next), next, report);
@@ -81,15 +92,19 @@ final class Rollout {
         }
     }
 
-    private Result redeploy(Candidate candidate, Catalog catalog, Runnable pause) {
+    /** Returns false if another node has deployed during the wait, so that the checks must be repeated. */
+    private boolean isAdmitted(Runnable admit, ReleaseStore.State before) {
+        admit.run();
+        return releases.read().sequence() == before.sequence();
+    }
+
+    private Result redeploy(Candidate candidate, Catalog catalog) {
         var model = releases.model(candidate.id, candidate.code, catalog);
         if (inventory.openRuns().entrySet().stream()
                 .anyMatch(rule -> rule.getValue() > 0 && model.rule(rule.getKey()) == null)) {
             refuseLosses(
                     model, candidate.check(inventory, MAX_RUNS, this::progress).report());
         }
-        pause.run();
-        store.adopt(model);
         return new Result(
                 model, catalog, new ChangeReport(candidate.id, List.of(), List.of(), List.of(), List.of(), List.of()));
     }

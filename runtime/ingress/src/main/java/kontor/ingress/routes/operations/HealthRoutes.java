@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
+import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
@@ -16,6 +17,7 @@ import kontor.ingress.metrics.PrometheusMetrics;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.server.ActiveRequests;
 import kontor.kernel.model.Json;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /health} and {@code /metrics}: liveness, readiness, and metrics for Prometheus. */
@@ -69,6 +71,15 @@ public final class HealthRoutes {
                         .needs(RequiredAccess.READ_NODE));
     }
 
+    /** Returns the reply of a node that has not finished its start. */
+    public static Reply whileStarting(String path) {
+        return switch (path) {
+            case "/health/alive" -> alive();
+            case "/health/ready" -> readiness(Map.of("node", "starting"), false);
+            default -> Problems.of(Code.NODE_UNAVAILABLE, "the node is starting; send it again, or to another one");
+        };
+    }
+
     private static Reply alive() {
         return Reply.json(200, new Health(Status.UP, null, null)).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
@@ -86,9 +97,12 @@ public final class HealthRoutes {
     }
 
     private Reply ready() {
-        var notReady = notReady();
+        return readiness(notReady(), isPaused());
+    }
+
+    private static Reply readiness(Map<String, String> notReady, boolean paused) {
         var body = new Health(
-                notReady.isEmpty() ? Status.UP : Status.DOWN, (ObjectNode) Json.of(notReady), isPaused() ? true : null);
+                notReady.isEmpty() ? Status.UP : Status.DOWN, (ObjectNode) Json.of(notReady), paused ? true : null);
         return Reply.json(notReady.isEmpty() ? 200 : 503, body).with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 

@@ -1,0 +1,87 @@
+package kontor.ingress;
+
+import io.helidon.webserver.WebServer;
+import java.time.Duration;
+import java.time.InstantSource;
+import kontor.ingress.access.Keys;
+import kontor.ingress.access.OidcClient;
+import kontor.ingress.http.PublicPath;
+import kontor.ingress.routes.operations.HealthRoutes;
+import kontor.ingress.server.IoWatchdog;
+import kontor.ingress.server.RequestHandler;
+import kontor.ingress.server.StartingHandler;
+import kontor.ingress.server.WebServers;
+import kontor.kernel.guard.Thrown;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+
+/**
+ * Internal: the HTTP port of a node, which it opens before its store. Until an {@link Ingress} takes it over, the
+ * liveness check succeeds and every other request gets 503.
+ */
+public final class HttpPort implements AutoCloseable {
+    /** A client that neither sends nor reads for this long is disconnected. */
+    private static final Duration IO_TIMEOUT = Duration.ofSeconds(30);
+
+    final IngressSettings settings;
+    final IoWatchdog watchdog = new IoWatchdog(IO_TIMEOUT);
+    private final StartingHandler handler = new StartingHandler(HealthRoutes::whileStarting, watchdog);
+    private final WebServer server;
+
+    private HttpPort(IngressSettings settings) {
+        this.settings = settings;
+        this.server = WebServers.create(settings, watchdog, handler);
+    }
+
+    /** Begins to listen. Refused if the port is in use (KON-1202), or if the server could not work with these settings. */
+    public static HttpPort open(IngressSettings settings) {
+        refuseInvalid(settings);
+        var port = new HttpPort(settings);
+        try {
+            port.server.start();
+            // Helidon does not throw if it cannot listen; it logs the reason and returns.
+            if (!port.server.isRunning()) {
+                throw new IllegalStateException("the port is in use, or the address is not one of this machine");
+            }
+            return port;
+        } catch (RuntimeException e) {
+            port.close();
+            throw new KontorException(
+                    Code.HTTP_PORT_TAKEN,
+                    "cannot listen on " + settings.host() + ":" + settings.port() + ": "
+                            + Thrown.causes(e).toList().getLast().getMessage()
+                            + "; stop what uses the port, or choose another one (KONTOR_HTTP_PORT)",
+                    e);
+        }
+    }
+
+    // Whether the store has keys is not known yet.
+    private static void refuseInvalid(IngressSettings settings) {
+        settings.check(true);
+        var _ = settings.isLoopback();
+        settings.customers().publicPaths().forEach(PublicPath::parse);
+        var oidc = settings.access().oidc();
+        if (oidc != null) {
+            var _ = new OidcClient(oidc, InstantSource.system());
+        }
+    }
+
+    /** Refuses (KON-1201) an address that other machines reach, if neither the settings nor the store have a key. */
+    public void refuseOpenAccess(Keys keys) {
+        settings.check(keys.ring().closed());
+    }
+
+    void handOver(RequestHandler next) {
+        handler.handOver(next);
+    }
+
+    int number() {
+        return server.port();
+    }
+
+    @Override
+    public void close() {
+        server.stop();
+        watchdog.close();
+    }
+}

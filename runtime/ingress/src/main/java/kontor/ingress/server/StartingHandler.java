@@ -1,0 +1,60 @@
+package kontor.ingress.server;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HeaderValues;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.Filter;
+import io.helidon.webserver.http.FilterChain;
+import io.helidon.webserver.http.RoutingRequest;
+import io.helidon.webserver.http.RoutingResponse;
+import java.util.function.Function;
+import kontor.ingress.http.Reply;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the requests that arrive while a node starts, and passes all later ones to its {@link RequestHandler}. */
+public final class StartingHandler implements Filter {
+    private final Function<String, Reply> replies;
+    private final IoWatchdog watchdog;
+    private volatile @Nullable RequestHandler started;
+
+    /** The function returns the reply for a path. */
+    public StartingHandler(Function<String, Reply> replies, IoWatchdog watchdog) {
+        this.replies = replies;
+        this.watchdog = watchdog;
+    }
+
+    public void handOver(RequestHandler handler) {
+        started = handler;
+    }
+
+    @Override
+    public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
+        var handler = started;
+        if (handler != null) {
+            handler.filter(chain, request, response);
+            return;
+        }
+        ClientConnection.requestStarted();
+        try (var _ = watchdog.deadline()) {
+            // A client that is still sending its body would not read the reply.
+            if (request.content().hasEntity() && !request.headers().contains(HeaderNames.EXPECT)) {
+                request.content().consume();
+            }
+            write(replies.apply(request.prologue().uriPath().rawPath()), request, response);
+        } finally {
+            ClientConnection.requestFinished();
+        }
+    }
+
+    private static void write(Reply reply, RoutingRequest request, RoutingResponse response) {
+        response.status(Status.create(reply.status()));
+        reply.headers().forEach(field -> response.header(field.name(), field.value()));
+        var body = ((Reply.Content.Buffered) reply.content()).bytes();
+        if (request.prologue().method().text().equals("HEAD")) {
+            response.header(HeaderValues.create(HeaderNames.CONTENT_LENGTH, Integer.toString(body.length)));
+            response.send();
+        } else {
+            response.send(body);
+        }
+    }
+}

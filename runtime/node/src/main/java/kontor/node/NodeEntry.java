@@ -1,0 +1,62 @@
+package kontor.node;
+
+import java.util.List;
+import kontor.connectors.MailConnector;
+import kontor.connectors.SlackConnector;
+import kontor.connectors.Templates;
+import kontor.connectors.ai.AiConnector;
+import kontor.connectors.webhook.Sender;
+import kontor.ingress.HttpPort;
+import kontor.ingress.access.Keys;
+import kontor.kernel.port.Embedder;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.ClusterSettings;
+import kontor.pekko.EarlySystem;
+import kontor.pekko.Joining;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a starting node must have before it deploys its release, which the other nodes then follow: valid settings,
+ * its ports, and its place in the cluster. So a start that fails deploys nothing.
+ */
+final class NodeEntry implements AutoCloseable {
+    private final HttpPort port;
+    private final Joining joining;
+
+    /** Opens the HTTP port, on which the node is alive from now on. */
+    NodeEntry(NodeConfig config, @Nullable EarlySystem early, @Nullable ClusterSettings cluster) {
+        this.joining = new Joining(early, config.node(), cluster);
+        this.port = HttpPort.open(config.http());
+    }
+
+    /** Refuses the settings of the connectors that can only be created after the deployment. */
+    static void checkConnectors(NodeConfig config, Embedder embedder) {
+        var settings = config.connectors();
+        var _ = new MailConnector(new Templates(List.of(), null), settings.mail());
+        var _ = new SlackConnector(settings.slack());
+        var _ = new AiConnector(settings.ai(), embedder);
+        var _ = new Sender(settings.webhooks().outgoing());
+    }
+
+    /** Returns when the node is a member of its cluster. May be repeated. */
+    void admit(Keys keys) {
+        port.refuseOpenAccess(keys);
+        joining.join();
+    }
+
+    HttpPort port() {
+        return port;
+    }
+
+    Joining joining() {
+        return joining;
+    }
+
+    /** Gives both up, after a start that has failed. */
+    @Override
+    public void close() {
+        try (port) {
+            joining.close();
+        }
+    }
+}

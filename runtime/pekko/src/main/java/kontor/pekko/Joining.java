@@ -1,0 +1,135 @@
+package kontor.pekko;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.remote.RemoteTransportException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Internal: makes a node a member of its cluster, still without a model or shards. A node joins before it deploys its
+ * release, so that the others never follow one that they do not let in.
+ */
+public final class Joining implements AutoCloseable {
+    /** Longer than all phases of Pekko's shutdown may take together. */
+    private static final Duration STOP = Duration.ofSeconds(80);
+
+    final NodeSettings settings;
+    final LiveModel.Slot models = new LiveModel.Slot();
+    private final @Nullable EarlySystem early;
+    private final @Nullable ClusterSettings cluster;
+    private final @Nullable RosterSeat seat;
+    private @Nullable Member member;
+
+    /** A node that has joined. */
+    record Member(
+            ActorSystem<Void> system,
+            Membership membership,
+            @Nullable RosterSeat seat) {}
+
+    /** Opens no port yet. A single node may bring the actor system that {@link PekkoNode#early} has begun. */
+    public Joining(@Nullable EarlySystem early, NodeSettings settings, @Nullable ClusterSettings cluster) {
+        if (settings.clustered() != (cluster != null)) {
+            throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
+        }
+        this.early = early;
+        this.settings = settings;
+        this.cluster = cluster;
+        this.seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
+    }
+
+    /**
+     * Returns when the node is a member. Fails with KON-1205 or KON-1206 if it cannot join, with KON-1207 if it cannot
+     * listen for other nodes, and with KON-1208 if it has been removed since an earlier call.
+     */
+    public void join() {
+        var reason = CoordinatedShutdown.get(member().system()).getShutdownReason();
+        if (reason.isPresent()) {
+            throw new KontorException(
+                    Code.LEFT_BY_CLUSTER,
+                    "the cluster has continued without this node during its start: " + Membership.describe(reason.get())
+                            + "; start it again");
+        }
+    }
+
+    synchronized Member member() {
+        if (member == null) {
+            var setup = seat == null ? ActorSystemSetup.create(models) : ActorSystemSetup.create(models, seat);
+            member = join(early == null ? system(setup, settings, cluster) : early.await());
+        }
+        return member;
+    }
+
+    private Member join(ActorSystem<Void> system) {
+        try {
+            var membership = new Membership(system, cluster);
+            membership.join(seat);
+            if (cluster != null) {
+                replicateShardHomes(system);
+            }
+            return new Member(system, membership, seat);
+        } catch (RuntimeException e) {
+            system.terminate();
+            throw e;
+        }
+    }
+
+    // A shard moves only when a majority of the members has stored its new home, and a member takes part in that once
+    // it has any sharded type. Without this empty one, a failover could wait for the end of this node's migration.
+    private static void replicateShardHomes(ActorSystem<?> system) {
+        ClusterSharding.get(system)
+                .init(Entity.of(EntityTypeKey.create(Routed.class, "joined"), _ -> Behaviors.empty()));
+    }
+
+    static ActorSystem<Void> system(ActorSystemSetup setup, NodeSettings settings, @Nullable ClusterSettings cluster) {
+        var bootstrap = BootstrapSetup.create(SystemConfig.of(settings, cluster));
+        try {
+            return ActorSystem.create(Behaviors.empty(), PekkoNode.SYSTEM, setup.and(bootstrap));
+        } catch (RemoteTransportException e) {
+            var where = cluster == null ? "127.0.0.1" : cluster.bind() + ":" + cluster.port();
+            throw new KontorException(
+                    Code.CLUSTER_PORT_TAKEN,
+                    "the node cannot listen for other nodes at " + where + ": "
+                            + (e.getCause() == null ? e : e.getCause()).getMessage()
+                            + "; stop what listens there, or set KONTOR_CLUSTER_PORT, or KONTOR_CLUSTER_BIND to an address of"
+                            + " this machine",
+                    e);
+        }
+    }
+
+    /** Hands any shards over, leaves the cluster and stops the actors. */
+    @Override
+    public synchronized void close() {
+        try (seat) {
+            if (member != null) {
+                leave(member.system());
+            }
+        }
+    }
+
+    // Waits for the shutdown phases, not for the end of the actor system: after a failed TLS handshake, Pekko's
+    // transport may never stop. The last phase times out, and by then all shards have been handed over.
+    private static void leave(ActorSystem<?> system) {
+        var stopped = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.actorSystemTerminateReason());
+        try {
+            stopped.toCompletableFuture().get(STOP.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException("the actor system did not stop within " + STOP.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
