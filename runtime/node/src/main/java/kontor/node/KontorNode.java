@@ -1,6 +1,5 @@
 package kontor.node;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,7 +64,8 @@ public final class KontorNode implements AutoCloseable {
     private final NodeFiles files;
     private boolean closed;
 
-    private KontorNode(NodeConfig config, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
+    private KontorNode(
+            NodeConfig config, NodeEntry entry, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
         this.config = config;
         this.store = parts.store();
         this.files = parts.files();
@@ -79,7 +79,7 @@ public final class KontorNode implements AutoCloseable {
         this.ingress = ingress;
         this.spans = spans;
         this.housekeeping = housekeeping(config, store, pause);
-        files.start(() -> pause.state().paused());
+        files.start(() -> pause.state().paused() || entry.joining().clock().trouble() != null);
     }
 
     /**
@@ -156,7 +156,7 @@ public final class KontorNode implements AutoCloseable {
             parts.links().listening(ingress.port());
             deployments.listen(deployed, parts.webhooks().before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(config, parts, pekko, ingress, spans);
+            return new KontorNode(config, entry, parts, pekko, ingress, spans);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
@@ -225,7 +225,7 @@ public final class KontorNode implements AutoCloseable {
         if (pause.state().paused()) {
             return;
         }
-        store.prune(Clock.systemUTC().instant().minus(config.retention())).whenComplete((pruned, failure) -> {
+        store.prune(PekkoNode.dueUntil().minus(config.retention())).whenComplete((pruned, failure) -> {
             if (failure != null) {
                 LOG.warn("old messages could not be deleted; retrying in an hour", failure);
             } else if (pruned > 0) {

@@ -13,6 +13,7 @@ import kontor.node.config.NodeConfig;
 import kontor.pekko.ClusterSettings;
 import kontor.pekko.EarlySystem;
 import kontor.pekko.Joining;
+import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,9 @@ final class NodeEntry implements AutoCloseable {
     }
 
     /** Returns when the node is a member of its cluster. May be repeated. */
-    void admit(Keys keys) {
+    void admit(JournalStore store, Keys keys) {
         port.refuseOpenAccess(keys);
+        joining.clock().start(store::serverTime);
         joining.join();
     }
 

@@ -55,7 +55,7 @@ record NodeParts(
                 candidate,
                 new NodeDatabases(config, store, meters)::open,
                 files.open(store),
-                () -> entry.admit(keys));
+                () -> entry.admit(store, keys));
         opened.push(deployments::close);
         Logs.strike(deployments.provisions().secrets());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);

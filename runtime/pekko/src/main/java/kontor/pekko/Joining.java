@@ -30,6 +30,7 @@ public final class Joining implements AutoCloseable {
     private final @Nullable EarlySystem early;
     private final @Nullable ClusterSettings cluster;
     private final @Nullable RosterSeat seat;
+    private final ClockWatch clock = new ClockWatch(CheckedClock.OF_PROCESS);
     private @Nullable Member member;
 
     /** A node that has joined. */
@@ -61,6 +62,11 @@ public final class Joining implements AutoCloseable {
                     "the cluster has continued without this node during its start: " + Membership.describe(reason.get())
                             + "; start it again");
         }
+    }
+
+    /** Returns the watch on the node's clock, which ends with the membership. */
+    public ClockWatch clock() {
+        return clock;
     }
 
     synchronized Member member() {
@@ -111,7 +117,8 @@ public final class Joining implements AutoCloseable {
     /** Hands any shards over, leaves the cluster and stops the actors. */
     @Override
     public synchronized void close() {
-        try (seat) {
+        try (seat;
+                clock) {
             if (member != null) {
                 leave(member.system());
             }

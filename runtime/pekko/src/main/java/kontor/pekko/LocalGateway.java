@@ -39,8 +39,10 @@ final class LocalGateway implements Gateway {
     private final Submissions submissions;
     private final ShardClient shards;
     private final FlowQueries flow;
+    private final ClockWatch clock;
 
-    LocalGateway(NodeContext node, Membership membership, @Nullable ShardProbe probe) {
+    LocalGateway(NodeContext node, Membership membership, @Nullable ShardProbe probe, ClockWatch clock) {
+        this.clock = clock;
         this.node = node;
         this.membership = membership;
         this.probe = probe;
@@ -210,6 +212,13 @@ final class LocalGateway implements Gateway {
 
     @Override
     public Map<String, String> notReady() {
+        var problems = notWorking();
+        put(problems, "clock", clock.trouble());
+        return problems;
+    }
+
+    /** Returns the reasons for not being ready that a start waits for. */
+    Map<String, String> notWorking() {
         var problems = new TreeMap<String, String>();
         if (probe == null) {
             var up = node.status().shardsUp();
@@ -245,6 +254,7 @@ final class LocalGateway implements Gateway {
     public Map<String, Double> figures() {
         var metrics = node.status().metrics();
         metrics.put("messages_dropped_total", (double) node.traffic().dropped());
+        metrics.put("clock_skew_seconds", clock.lead().toMillis() / 1000.0);
         return metrics;
     }
 

@@ -2,6 +2,7 @@ package kontor.pekko;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Map;
@@ -35,9 +36,10 @@ public final class PekkoNode implements AutoCloseable {
 
     /**
      * Ticks in milliseconds, a precision that every client can read and send back, so that {@code ?at=} finds the version that it
-     * was copied from.
+     * was copied from. It ignores a jump of the machine's clock that the database's clock does not share.
      */
-    public static final Clock CLOCK = Clock.tickMillis(ZoneOffset.UTC);
+    public static final Clock CLOCK =
+            Clock.tick(CheckedClock.OF_PROCESS.withZone(ZoneOffset.UTC), Duration.ofMillis(1));
 
     /** How long runs give way to a takeover at most. */
     private static final Duration TAKEOVER = Duration.ofSeconds(30);
@@ -60,7 +62,7 @@ public final class PekkoNode implements AutoCloseable {
         this.context = context;
         this.membership = member.membership();
         this.probe = context.settings().clustered() ? new ShardProbe(context, membership, KEY) : null;
-        this.gateway = new LocalGateway(context, membership, probe);
+        this.gateway = new LocalGateway(context, membership, probe, joining.clock());
     }
 
     /**
@@ -122,6 +124,11 @@ public final class PekkoNode implements AutoCloseable {
             NodePause pause,
             Consumer<ActorSystem<?>> install) {
         return start(null, model, store, connectors, settings, cluster, meters, pause, install);
+    }
+
+    /** Returns the time up to which timers and retention are due. It is earlier than {@link #CLOCK} while that is in doubt. */
+    public static Instant dueUntil() {
+        return CLOCK.instant().minus(CheckedClock.OF_PROCESS.doubt());
     }
 
     /** Begins to start the actor system of a single node. */
@@ -289,10 +296,10 @@ public final class PekkoNode implements AutoCloseable {
         return gateway;
     }
 
-    /** Waits until every shard is up. Returns false on a timeout. */
+    /** Waits until every shard is up, whatever the clock shows. Returns false on a timeout. */
     public boolean awaitReady(Duration limit) throws InterruptedException {
         var until = System.nanoTime() + limit.toNanos();
-        while (!gateway.notReady().isEmpty()) {
+        while (!gateway.notWorking().isEmpty()) {
             if (System.nanoTime() > until) {
                 return false;
             }

@@ -69,7 +69,7 @@ final class Scheduler extends AbstractActorWithTimers {
     }
 
     private Instant now() {
-        return node.clock().instant();
+        return PekkoNode.dueUntil();
     }
 
     @Override

@@ -1,8 +1,12 @@
 package kontor.store.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -193,6 +197,14 @@ public final class CassandraStore extends NodeStore {
                 Code.BACKUP_FAILED,
                 "a cluster's store is not copied into a file; give ./kontor backup a folder or s3://BUCKET/PATH, or use"
                         + " `nodetool snapshot`, see docs/backup.md#cassandra");
+    }
+
+    @Override
+    public Optional<Instant> serverTime() {
+        var row = session.execute(SimpleStatement.newInstance("SELECT toTimestamp(now()) FROM system.local")
+                        .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_ONE))
+                .one();
+        return Optional.ofNullable(row).map(time -> time.getInstant(0));
     }
 
     @Override

@@ -3,6 +3,7 @@ package kontor.store.personal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import kontor.kernel.archive.Archive;
@@ -125,6 +126,11 @@ abstract class ForwardingStore implements JournalStore {
     @Override
     public CompletionStage<List<String>> storedNouns() {
         return inner.storedNouns();
+    }
+
+    @Override
+    public Optional<Instant> serverTime() {
+        return inner.serverTime();
     }
 
     @Override

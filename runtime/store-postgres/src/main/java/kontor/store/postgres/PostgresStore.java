@@ -1,8 +1,10 @@
 package kontor.store.postgres;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
@@ -102,6 +104,16 @@ final class PostgresStore extends NodeStore {
     @Override
     public Store forPeople() {
         return forPeople;
+    }
+
+    @Override
+    public Optional<Instant> serverTime() {
+        var query = "SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint";
+        return reads
+                .database()
+                .read(session -> session.query(query, row -> Instant.ofEpochMilli(row.getLong(1))))
+                .stream()
+                .findFirst();
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -61,6 +62,11 @@ public interface JournalStore extends Store, AutoCloseable {
     /** Returns the time of the last backup from which this store descends; empty if it is not known to be a copy. */
     default CompletionStage<String> copiedAt() {
         return CompletableFuture.completedStage("");
+    }
+
+    /** Returns the time on the database server's clock; empty if the store has no clock of its own. Blocks. */
+    default Optional<Instant> serverTime() {
+        return Optional.empty();
     }
 
     /** Returns the nouns that have tables, whichever nouns the store was opened with. */

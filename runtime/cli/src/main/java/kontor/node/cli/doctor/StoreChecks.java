@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
@@ -17,6 +18,7 @@ import kontor.node.move.NodePresence;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.node.restore.StoredPause;
+import kontor.pekko.ClockWatch;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -53,12 +55,19 @@ final class StoreChecks {
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             checks.addAll(pause(store));
+            clock(store).ifPresent(checks::add);
             return checks;
         } catch (KontorException e) {
             return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
                     ? List.of(Diagnosis.failed("store", e.toString(), "see docs/move.md"))
                     : configured.explain(e);
         }
+    }
+
+    private static Optional<Diagnosis> clock(JournalStore store) {
+        return ClockWatch.difference(store::serverTime)
+                .map(found -> Diagnosis.failed(
+                        "clock", Code.CLOCKS_DIFFER + " " + found, "synchronize both clocks, for example with NTP"));
     }
 
     private static List<Diagnosis> pause(JournalStore store) {
