@@ -39,6 +39,8 @@ x-environment: &environment
   KONTOR_CLUSTER_INSECURE_NETWORK: "true"
   # It encrypts the keys of persons, which are in the database and in the backup.
   KONTOR_PERSONAL_MASTER_KEY: ${KONTOR_PERSONAL_MASTER_KEY:?set it to a secret of 32 characters or more}
+  # Uploaded and generated files, in a volume that the nodes and the backup share.
+  KONTOR_FILES_PLACE: /var/lib/kontor-files
   # A volume of this machine. To outlive its disk, name s3://BUCKET/PATH and set the variables below.
   KONTOR_BACKUP_TO: ${KONTOR_BACKUP_TO:-/var/lib/kontor-backup}
   KONTOR_BACKUP_S3_ENDPOINT: ${KONTOR_BACKUP_S3_ENDPOINT:-}
@@ -77,7 +79,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-1
-    volumes: ["kontor-1:/var/lib/kontor", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-1:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
 
   kontor-2:
     <<: *node
@@ -85,7 +87,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-2
-    volumes: ["kontor-2:/var/lib/kontor", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-2:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
 
   # Backs up the running cluster once an hour, and a minute after a failure.
   backup:
@@ -94,7 +96,7 @@ services:
     init: true
     entrypoint: ["sh", "-c", "while :; do if kontor backup; then sleep 3600; else sleep 60; fi; done"]
     environment: *environment
-    volumes: ["backup-work:/var/lib/kontor", "backup:/var/lib/kontor-backup"]
+    volumes: ["backup-work:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
     healthcheck:
       disable: true
     depends_on:
@@ -118,5 +120,6 @@ volumes:
   postgres:
   kontor-1:
   kontor-2:
+  files:
   backup:
   backup-work:

@@ -41,6 +41,8 @@ x-environment: &environment
   # The keys of persons, in a volume that the nodes share.
   KONTOR_PERSONAL_KEYS: /var/lib/kontor-keys
   KONTOR_PERSONAL_MASTER_KEY: ${KONTOR_PERSONAL_MASTER_KEY:-}
+  # Uploaded and generated files, in a volume that the nodes and the backup share.
+  KONTOR_FILES_PLACE: /var/lib/kontor-files
   # A volume of this machine. To outlive its disk, name s3://BUCKET/PATH and set the variables below.
   KONTOR_BACKUP_TO: ${KONTOR_BACKUP_TO:-/var/lib/kontor-backup}
   KONTOR_BACKUP_S3_ENDPOINT: ${KONTOR_BACKUP_S3_ENDPOINT:-}
@@ -97,7 +99,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-1
-    volumes: ["kontor-1:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-1:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
 
   kontor-2:
     <<: *node
@@ -105,7 +107,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-2
-    volumes: ["kontor-2:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-2:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
 
   kontor-3:
     <<: *node
@@ -113,7 +115,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-3
-    volumes: ["kontor-3:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-3:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
 
   # Backs up the running cluster once an hour, and a minute after a failure.
   backup:
@@ -122,7 +124,7 @@ services:
     init: true
     entrypoint: ["sh", "-c", "while :; do if kontor backup; then sleep 3600; else sleep 60; fi; done"]
     environment: *environment
-    volumes: ["backup-work:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "backup:/var/lib/kontor-backup"]
+    volumes: ["backup-work:/var/lib/kontor", "personal-keys:/var/lib/kontor-keys", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
     healthcheck:
       disable: true
     depends_on:
@@ -146,5 +148,6 @@ volumes:
   kontor-2:
   kontor-3:
   personal-keys:
+  files:
   backup:
   backup-work:

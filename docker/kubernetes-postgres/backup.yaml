@@ -11,6 +11,10 @@ data:
   # Empty for Amazon's.
   KONTOR_BACKUP_S3_ENDPOINT: https://s3.example.com
   KONTOR_BACKUP_S3_REGION: us-east-1
+  # Uploaded and generated files, which the nodes share and the backup copies. Use another bucket than for the backups.
+  KONTOR_FILES_PLACE: s3://kontor-files/kontor
+  KONTOR_FILES_S3_ENDPOINT: https://s3.example.com
+  KONTOR_FILES_S3_REGION: us-east-1
 ---
 # Backs up the running cluster once an hour.
 apiVersion: batch/v1
@@ -56,11 +60,8 @@ spec:
                 - secretRef:
                     name: kontor-backup
               env:
-                - name: KONTOR_POSTGRES_PASSWORD
-                  valueFrom:
-                    secretKeyRef:
-                      name: kontor-secrets
-                      key: postgres-password
+                - name: KONTOR_POSTGRES_PASSWORD_FILE
+                  value: /run/secrets/kontor-postgres-password/password
               resources:
                 requests:
                   cpu: 500m
@@ -80,11 +81,21 @@ spec:
                 - name: postgres-tls
                   mountPath: /run/secrets/kontor-postgres
                   readOnly: true
+                - name: postgres-password
+                  mountPath: /run/secrets/kontor-postgres-password
+                  readOnly: true
           volumes:
             - name: postgres-tls
               secret:
                 secretName: kontor-postgres-tls
                 defaultMode: 0440
+            - name: postgres-password
+              secret:
+                secretName: kontor-secrets
+                defaultMode: 0440
+                items:
+                  - key: postgres-password
+                    path: password
             - name: tmp
               emptyDir:
                 sizeLimit: 64Mi

@@ -1,15 +1,16 @@
 # kubectl apply -k docker/kubernetes-postgres
-# Needs a PostgreSQL, from version 15 on, that kontor-config names, a bucket that kontor-backup names,
+# Needs a PostgreSQL, from version 15 on, that kontor-config names, two buckets that kontor-backup names,
 # an image in a registry of yours (below), and four Secrets, which are created with these commands
 # so that no key is stored in a repository:
 #   kubectl apply -f docker/kubernetes-postgres/namespace.yaml
 #   kubectl -n kontor create secret generic kontor-secrets \
 #     --from-literal=http-keys="operator=$(openssl rand -hex 16)" \
 #     --from-literal=postgres-password=...
-# The access key of the bucket, and the master key of the persons' keys (openssl rand -hex 32). Keep a copy of that elsewhere: no backup
+# The access keys of the buckets, and the master key of the persons' keys (openssl rand -hex 32). Keep a copy of that elsewhere: no backup
 # is restored without it.
 #   kubectl -n kontor create secret generic kontor-backup --from-literal=KONTOR_PERSONAL_MASTER_KEY=... \
-#     --from-literal=KONTOR_BACKUP_S3_ACCESS_KEY=... --from-literal=KONTOR_BACKUP_S3_SECRET_KEY=...
+#     --from-literal=KONTOR_BACKUP_S3_ACCESS_KEY=... --from-literal=KONTOR_BACKUP_S3_SECRET_KEY=... \
+#     --from-literal=KONTOR_FILES_S3_ACCESS_KEY=... --from-literal=KONTOR_FILES_S3_SECRET_KEY=...
 # The authority that signed the certificate of PostgreSQL:
 #   kubectl -n kontor create secret generic kontor-postgres-tls --from-file=ca.crt=...
 # The nodes' certificates for mutual TLS (one for all will do), created in a temporary folder:

@@ -91,12 +91,10 @@ spec:
                 secretKeyRef:
                   name: kontor-secrets
                   key: http-keys
-            - name: KONTOR_POSTGRES_PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  name: kontor-secrets
-                  key: postgres-password
-          # Two minutes to join; then liveness and readiness are separate: a node that waits for the store or the cluster is not ready,
+            # A file, so that new connections use a changed password without a restart.
+            - name: KONTOR_POSTGRES_PASSWORD_FILE
+              value: /run/secrets/kontor-postgres-password/password
+          # Two minutes to open the port. A node that migrates tables, or waits for the store or the cluster, is alive but not ready,
           # and restarting it would not help.
           startupProbe:
             httpGet:
@@ -142,6 +140,9 @@ spec:
             - name: postgres-tls
               mountPath: /run/secrets/kontor-postgres
               readOnly: true
+            - name: postgres-password
+              mountPath: /run/secrets/kontor-postgres-password
+              readOnly: true
             - name: cluster-tls
               mountPath: /run/secrets/kontor-cluster
               readOnly: true
@@ -150,6 +151,13 @@ spec:
           secret:
             secretName: kontor-postgres-tls
             defaultMode: 0440
+        - name: postgres-password
+          secret:
+            secretName: kontor-secrets
+            defaultMode: 0440
+            items:
+              - key: postgres-password
+                path: password
         - name: cluster-tls
           secret:
             secretName: kontor-cluster-tls

@@ -11,6 +11,10 @@ data:
   # Empty for Amazon's.
   KONTOR_BACKUP_S3_ENDPOINT: https://s3.example.com
   KONTOR_BACKUP_S3_REGION: us-east-1
+  # Uploaded and generated files, which the nodes share and the backup copies. Use another bucket than for the backups.
+  KONTOR_FILES_PLACE: s3://kontor-files/kontor
+  KONTOR_FILES_S3_ENDPOINT: https://s3.example.com
+  KONTOR_FILES_S3_REGION: us-east-1
   KONTOR_PERSONAL_KEYS: /var/lib/kontor-keys
 ---
 # Backs up the running cluster once an hour.

@@ -101,7 +101,7 @@ spec:
                 secretKeyRef:
                   name: kontor-secrets
                   key: cassandra-password
-          # Two minutes to join; then liveness and readiness are separate: a node that waits for the store or the cluster is not ready,
+          # Two minutes to open the port. A node that migrates tables, or waits for the store or the cluster, is alive but not ready,
           # and restarting it would not help.
           startupProbe:
             httpGet:

@@ -85,6 +85,23 @@ abstract class Composition {
     }
 
     @Test
+    void theNodesAndTheBackupShareAVolumeForFilesThatTheirUserOwns() {
+        var sharing = compose.path("services").properties().stream()
+                .map(Entry::getKey)
+                .filter(name -> name.matches("kontor-\\d|backup"))
+                .toList();
+
+        assertThat(sharing).hasSizeGreaterThan(2).allSatisfy(name -> {
+            var place = service(name).at("/environment/KONTOR_FILES_PLACE").asText();
+            assertThat(service(name).path("volumes"))
+                    .extracting(JsonNode::asText)
+                    .contains("files:" + place);
+            assertThat(Repository.lines("docker/Dockerfile"))
+                    .anyMatch(line -> line.contains("install -d -o 10001") && line.contains(place + " "));
+        });
+    }
+
+    @Test
     void theNodesKnowTheirVariables() {
         for (var name : ofKontor) {
             var variables = service(name).path("environment").properties().stream()

@@ -52,17 +52,20 @@ class KubernetesOnPostgresTest extends Manifests {
     @Test
     void theBackupHasTheSettingsAndSecretsOfTheNodes() {
         var backup = backupPod().at("/spec/containers/0");
-        var password = variable("KONTOR_POSTGRES_PASSWORD");
+        var password = variable("KONTOR_POSTGRES_PASSWORD_FILE");
 
         assertThat(backup.path("args")).extracting(JsonNode::asText).containsExactly("backup");
         assertThat(backup.path("envFrom")).isEqualTo(container().path("envFrom"));
         assertThat(backup.path("env")).containsExactly(password);
-        assertThat(Repository.read("docker/kubernetes-postgres/kustomization.yaml"))
-                .contains("--from-literal="
-                        + password.at("/valueFrom/secretKeyRef/key").asText() + "=");
         for (var pod : List.of(pod(), backupPod())) {
+            var item = pod.at("/spec/volumes").findValue("items").get(0);
+            assertThat(password.path("value").asText())
+                    .isEqualTo(
+                            mount("postgres-password") + "/" + item.path("path").asText());
+            assertThat(Repository.read("docker/kubernetes-postgres/kustomization.yaml"))
+                    .contains("--from-literal=" + item.path("key").asText() + "=");
             assertThat(pod.at("/spec/containers/0/volumeMounts").findValuesAsText("name"))
-                    .contains("postgres-tls")
+                    .contains("postgres-tls", "postgres-password")
                     .containsExactlyInAnyOrderElementsOf(pod.at("/spec/volumes").findValuesAsText("name"));
         }
     }

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.TestNode;
+import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
@@ -173,7 +174,7 @@ abstract class Manifests {
     }
 
     @Test
-    void theSecretOfTheInstructionsCompletesTheSettingsOfTheBackup() {
+    void theSecretOfTheInstructionsCompletesTheSettingsOfTheBackupAndOfTheFiles() {
         var variables = new HashMap<String, String>();
         manifest("ConfigMap", "kontor-backup")
                 .path("data")
@@ -185,6 +186,8 @@ abstract class Manifests {
         var config = NodeConfig.load(null, variables);
 
         assertThat(Places.ofBackup(config.source())).map(Place::address).contains(variables.get("KONTOR_BACKUP_TO"));
+        assertThat(FilesSection.place(config)).map(Place::address).contains(variables.get("KONTOR_FILES_PLACE"));
+        assertThat(variables).containsKeys("KONTOR_FILES_S3_ACCESS_KEY", "KONTOR_FILES_S3_SECRET_KEY");
         assertThat(config.personal().masterKeys()).hasSize(1);
     }
 
