@@ -78,15 +78,15 @@ public final class KontorNode implements AutoCloseable {
         this.pekko = pekko;
         this.ingress = ingress;
         this.spans = spans;
-        this.housekeeping = housekeeping(config, store, pause);
-        files.start(() -> pause.state().paused() || entry.joining().clock().trouble() != null);
+        this.housekeeping = housekeeping(entry, store, pause);
+        files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 
     /**
      * Starts a node and waits until it accepts messages. A start that is refused has deployed nothing.
      *
      * <p>Refused with KON-1033 (a business cannot be loaded), KON-11xx (businesses do not fit together), KON-1112 (open
-     * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207
+     * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1210
      * (the cluster), KON-30xx (the store), KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
@@ -214,22 +214,22 @@ public final class KontorNode implements AutoCloseable {
     }
 
     // Each node of a cluster prunes the shards that it owns.
-    private static ScheduledExecutorService housekeeping(NodeConfig config, Store store, StoredPause pause) {
+    private static ScheduledExecutorService housekeeping(NodeEntry entry, Store store, StoredPause pause) {
         var executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("housekeeping").factory());
-        executor.scheduleWithFixedDelay(() -> prune(config, store, pause), 5, 60, TimeUnit.MINUTES);
+        executor.scheduleWithFixedDelay(() -> prune(entry.retention(), store, pause), 5, 60, TimeUnit.MINUTES);
         return executor;
     }
 
-    private static void prune(NodeConfig config, Store store, StoredPause pause) {
+    private static void prune(Duration retention, Store store, StoredPause pause) {
         if (pause.state().paused()) {
             return;
         }
-        store.prune(PekkoNode.dueUntil().minus(config.retention())).whenComplete((pruned, failure) -> {
+        store.prune(PekkoNode.dueUntil().minus(retention)).whenComplete((pruned, failure) -> {
             if (failure != null) {
                 LOG.warn("old messages could not be deleted; retrying in an hour", failure);
             } else if (pruned > 0) {
-                LOG.info("deleted {} messages older than {} with their runs", pruned, config.retention());
+                LOG.info("deleted {} messages older than {} with their runs", pruned, retention);
             }
         });
     }

@@ -1,5 +1,6 @@
 package kontor.node;
 
+import java.time.Duration;
 import java.util.List;
 import kontor.connectors.MailConnector;
 import kontor.connectors.SlackConnector;
@@ -15,18 +16,25 @@ import kontor.pekko.EarlySystem;
 import kontor.pekko.Joining;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All that a starting node must have before it deploys its release, which the other nodes then follow: valid settings,
  * its ports, and its place in the cluster. So a start that fails deploys nothing.
  */
 final class NodeEntry implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeEntry.class);
+
+    private final SharedSettings shared;
     private final HttpPort port;
     private final Joining joining;
+    private boolean compared;
 
     /** Opens the HTTP port, on which the node is alive from now on. */
     NodeEntry(NodeConfig config, @Nullable EarlySystem early, @Nullable ClusterSettings cluster) {
-        this.joining = new Joining(early, config.node(), cluster);
+        this.shared = new SharedSettings(config);
+        this.joining = new Joining(early, config.node(), cluster, shared.announced());
         this.port = HttpPort.open(config.http());
     }
 
@@ -44,6 +52,22 @@ final class NodeEntry implements AutoCloseable {
         port.refuseOpenAccess(keys);
         joining.clock().start(store::serverTime);
         joining.join();
+        if (!compared) {
+            shared.compare(joining.others()).forEach(LOG::warn);
+            compared = true;
+        }
+    }
+
+    /** Returns how long messages are kept in this cluster. */
+    Duration retention() {
+        return shared.longest(SharedSettings.RETENTION, joining.others());
+    }
+
+    /** Whether unused files are left to other nodes, which keep them longer or have a better clock. */
+    boolean leavesUnusedFiles() {
+        return joining.clock().trouble() != null
+                || !shared.longest(SharedSettings.FILES_GRACE, joining.others())
+                        .equals(shared.longest(SharedSettings.FILES_GRACE, List.of()));
     }
 
     HttpPort port() {

@@ -1,6 +1,8 @@
 package kontor.pekko;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +31,7 @@ public final class Joining implements AutoCloseable {
     final LiveModel.Slot models = new LiveModel.Slot();
     private final @Nullable EarlySystem early;
     private final @Nullable ClusterSettings cluster;
+    private final Map<String, String> announced;
     private final @Nullable RosterSeat seat;
     private final ClockWatch clock = new ClockWatch(CheckedClock.OF_PROCESS);
     private @Nullable Member member;
@@ -39,14 +42,24 @@ public final class Joining implements AutoCloseable {
             Membership membership,
             @Nullable RosterSeat seat) {}
 
-    /** Opens no port yet. A single node may bring the actor system that {@link PekkoNode#early} has begun. */
-    public Joining(@Nullable EarlySystem early, NodeSettings settings, @Nullable ClusterSettings cluster) {
+    /**
+     * Opens no port yet.
+     *
+     * @param early the actor system of a single node, if {@link PekkoNode#early} has begun it
+     * @param announced the settings that the other members are to know
+     */
+    public Joining(
+            @Nullable EarlySystem early,
+            NodeSettings settings,
+            @Nullable ClusterSettings cluster,
+            Map<String, String> announced) {
         if (settings.clustered() != (cluster != null)) {
             throw new IllegalArgumentException("clustered: " + settings.clustered() + ", cluster: " + cluster);
         }
         this.early = early;
         this.settings = settings;
         this.cluster = cluster;
+        this.announced = announced;
         this.seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
     }
 
@@ -64,6 +77,11 @@ public final class Joining implements AutoCloseable {
         }
     }
 
+    /** Returns what the other members announce at present. */
+    public List<Announcement> others() {
+        return cluster == null ? List.of() : member().membership().announcements();
+    }
+
     /** Returns the watch on the node's clock, which ends with the membership. */
     public ClockWatch clock() {
         return clock;
@@ -72,7 +90,7 @@ public final class Joining implements AutoCloseable {
     synchronized Member member() {
         if (member == null) {
             var setup = seat == null ? ActorSystemSetup.create(models) : ActorSystemSetup.create(models, seat);
-            member = join(early == null ? system(setup, settings, cluster) : early.await());
+            member = join(early == null ? system(setup, settings, cluster, announced) : early.await());
         }
         return member;
     }
@@ -98,8 +116,12 @@ public final class Joining implements AutoCloseable {
                 .init(Entity.of(EntityTypeKey.create(Routed.class, "joined"), _ -> Behaviors.empty()));
     }
 
-    static ActorSystem<Void> system(ActorSystemSetup setup, NodeSettings settings, @Nullable ClusterSettings cluster) {
-        var bootstrap = BootstrapSetup.create(SystemConfig.of(settings, cluster));
+    static ActorSystem<Void> system(
+            ActorSystemSetup setup,
+            NodeSettings settings,
+            @Nullable ClusterSettings cluster,
+            Map<String, String> announced) {
+        var bootstrap = BootstrapSetup.create(SystemConfig.of(settings, cluster, announced));
         try {
             return ActorSystem.create(Behaviors.empty(), PekkoNode.SYSTEM, setup.and(bootstrap));
         } catch (RemoteTransportException e) {

@@ -144,6 +144,18 @@ final class Membership {
         return true;
     }
 
+    /** Returns what the other members have announced, except those that are on their way in or out. */
+    List<Announcement> announcements() {
+        var self = cluster.selfMember();
+        var all = new ArrayList<Announcement>();
+        for (var member : cluster.state().getMembers()) {
+            if (member.status() == MemberStatus.up() && !member.equals(self)) {
+                all.add(Announcement.of(member, self));
+            }
+        }
+        return all;
+    }
+
     /** Whether this node is the leader. During a partition, two nodes may both believe that they are. */
     boolean isLeader() {
         return cluster.selfMember().address().equals(cluster.state().getLeader());

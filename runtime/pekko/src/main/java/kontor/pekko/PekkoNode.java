@@ -133,7 +133,7 @@ public final class PekkoNode implements AutoCloseable {
 
     /** Begins to start the actor system of a single node. */
     public static EarlySystem early(NodeSettings settings) {
-        return new EarlySystem(() -> Joining.system(ActorSystemSetup.empty(), settings, null));
+        return new EarlySystem(() -> Joining.system(ActorSystemSetup.empty(), settings, null, Map.of()));
     }
 
     /** Starts a node on the actor system that {@link #early} has begun; without one, on a new one. */
@@ -147,7 +147,7 @@ public final class PekkoNode implements AutoCloseable {
             Meters meters,
             NodePause pause,
             Consumer<ActorSystem<?>> install) {
-        var joining = new Joining(early, settings, cluster);
+        var joining = new Joining(early, settings, cluster, Map.of());
         try {
             return start(joining, model, store, connectors, meters, pause, install);
         } catch (RuntimeException e) {

@@ -2,6 +2,7 @@ package kontor.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,10 @@ final class SystemConfig {
     private SystemConfig() {}
 
     static Config of(NodeSettings settings, @Nullable ClusterSettings cluster) {
+        return of(settings, cluster, Map.of());
+    }
+
+    static Config of(NodeSettings settings, @Nullable ClusterSettings cluster, Map<String, String> announced) {
         var own = new HashMap<String, Object>();
         if (cluster == null) {
             own.put("pekko.remote.artery.transport", "tls-tcp");
@@ -22,7 +27,9 @@ final class SystemConfig {
         own.put("pekko.remote.artery.canonical.port", cluster.port());
         own.put("pekko.remote.artery.bind.hostname", cluster.bind());
         own.put("pekko.cluster.app-version", cluster.version());
-        own.put("pekko.cluster.roles", List.of(MessageMatcher.ROLE, Bundles.ROLE));
+        var roles = new ArrayList<>(List.of(MessageMatcher.ROLE, Bundles.ROLE));
+        roles.addAll(Announcement.roles(announced));
+        own.put("pekko.cluster.roles", roles);
         own.put(SameCluster.SHARDS, settings.shards());
         own.put(SameCluster.STORE, cluster.store());
         if (cluster.roster() != null) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -27,6 +28,11 @@ public final class Settings {
                 add(prefix + member.getKey() + ".", member.getValue());
             }
         }
+    }
+
+    /** Returns a hash of all values, by which two nodes can compare theirs. */
+    public String fingerprint() {
+        return Ids.hash(values.toString());
     }
 
     public Set<String> names() {

@@ -1,0 +1,113 @@
+package kontor.node;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import kontor.kernel.message.Ids;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.Announcement;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+
+/** The settings on which the nodes of a cluster must agree, and what follows if they do not; see docs/cluster.md#shared-settings. */
+final class SharedSettings {
+    static final String RETENTION = "retention";
+    static final String FILES_GRACE = "files.grace";
+
+    /** These differ during a rolling change, or because two addresses lead to one server. */
+    private static final List<String> COMPARED = List.of(
+            "backup.to",
+            "http.public-url",
+            "http.jwt.issuer",
+            "http.jwt.account-claim",
+            "mail.host",
+            "stripe.url",
+            "shippo.url");
+
+    private static final int HASH_LENGTH = 12;
+
+    private final Map<String, String> own = new TreeMap<>();
+
+    /** The keys that must not differ, each with the harm that a difference would do. */
+    private final Map<String, String> harms = new TreeMap<>();
+
+    SharedSettings(NodeConfig config) {
+        require(
+                "environment",
+                config.environment().name().toLowerCase(Locale.ROOT),
+                "a node in development simulates payments, shipments and language models");
+        own.put(RETENTION, config.retention().toString());
+        own.put(FILES_GRACE, config.source().duration(FILES_GRACE).toString());
+        COMPARED.forEach(key -> own.put(key, hashed(config.source().text(key))));
+        config.provisions().sql().forEach((name, source) -> {
+            require(
+                    "sql." + name + ".table",
+                    source.table().toLowerCase(Locale.ROOT).replaceFirst(".*\\.", ""),
+                    "a transaction would be repeated when its run moves to another node");
+            own.put("sql." + name + ".url", hashed(source.url().toString()));
+            own.put("sql." + name + ".keep", source.keep().toString());
+        });
+        own.put("settings", hashed(config.provisions().settings().fingerprint()));
+    }
+
+    private void require(String key, String value, String harm) {
+        own.put(key, value);
+        harms.put(key, harm);
+    }
+
+    // A value may be long, or confidential.
+    private static String hashed(String value) {
+        return Ids.hash(value).substring(0, HASH_LENGTH);
+    }
+
+    /** Returns the values that this node announces. */
+    Map<String, String> announced() {
+        return Map.copyOf(own);
+    }
+
+    /** Returns a warning for each member that differs. Refused with KON-1210 if a difference from an older member would do harm. */
+    List<String> compare(List<Announcement> others) {
+        var warnings = new ArrayList<String>();
+        for (var other : others) {
+            var keys = own.keySet().stream()
+                    .filter(key -> other.settings().containsKey(key)
+                            && !Objects.equals(own.get(key), other.settings().get(key)))
+                    .toList();
+            for (var key : keys) {
+                if (other.isOlder() && harms.containsKey(key)) {
+                    throw refusal(key, other);
+                }
+            }
+            if (!keys.isEmpty()) {
+                warnings.add(Code.SETTINGS_DIFFER + " this node and " + other.address() + " differ in "
+                        + String.join(", ", keys)
+                        + "; unless you are changing that node by node, configure them alike");
+            }
+        }
+        return warnings;
+    }
+
+    private KontorException refusal(String key, Announcement other) {
+        return new KontorException(
+                Code.SETTINGS_CONFLICT,
+                "kontor." + key + " is " + own.get(key) + " on this node and "
+                        + other.settings().get(key) + " on " + other.address() + ", and " + harms.get(key)
+                        + ". Configure this node like the others; to change the setting, stop all nodes first");
+    }
+
+    /** Returns the longest time that any member has for {@link #RETENTION} or {@link #FILES_GRACE}: no node deletes what another would keep. */
+    Duration longest(String key, List<Announcement> others) {
+        return Stream.concat(Stream.of(own), others.stream().map(Announcement::settings))
+                .map(settings -> settings.get(key))
+                .filter(Objects::nonNull)
+                .map(Duration::parse)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+}
