@@ -1,13 +1,20 @@
 package kontor.store.cassandra;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import kontor.kernel.model.NounModel;
 import kontor.store.contract.SharedStoreContract;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.cassandra.CassandraServer;
+import kontor.testkit.contract.StoreFixtures;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the contract of all stores against Cassandra. */
 @Tag("slow")
@@ -23,6 +30,14 @@ final class CassandraStoreContractTest extends SharedStoreContract {
     @Override
     protected JournalStore again(int shards) {
         return Keyspace.store(session, List.of(), shards);
+    }
+
+    @Test
+    void theServerTellsItsTime() {
+        try (var store = Keyspace.store(List.of(), StoreFixtures.SHARDS)) {
+            assertThat(store.serverTime().orElseThrow())
+                    .isCloseTo(Instant.now(), Assertions.within(1, ChronoUnit.MINUTES));
+        }
     }
 
     // The commit log has every byte that was ever sent to Cassandra, uncompressed.

@@ -1,0 +1,68 @@
+package kontor.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import kontor.node.config.NodeConfig;
+import kontor.pekko.Announcement;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SharedSettingsTest {
+    private static final String BOOKS = "kontor.sql.books.url = \"jdbc:postgresql://one/books\"\n";
+
+    @TempDir
+    Path folder;
+
+    private SharedSettings node(String settings) throws IOException {
+        return new SharedSettings(NodeConfig.load(Files.writeString(folder.resolve("node.conf"), settings), Map.of()));
+    }
+
+    private List<Announcement> running(String settings) throws IOException {
+        return List.of(new Announcement("a:1", true, node(settings).announced()));
+    }
+
+    @Test
+    void anotherTableOfIdempotencyKeysIsRefused() throws IOException {
+        var running = running(BOOKS);
+        var joining = node(BOOKS + "kontor.sql.books.table = other");
+
+        assertThatThrownBy(() -> joining.compare(running))
+                .hasFieldOrPropertyWithValue("code", "KON-1210")
+                .hasMessageContaining("kontor.sql.books.table is other on this node and kontor_steps on a:1");
+    }
+
+    @Test
+    void aSettingThatCanChangeNodeByNodeIsNamedWithoutItsValue() throws IOException {
+        var warnings = node(BOOKS.replace("one", "two") + "kontor.settings.vat = 0.19")
+                .compare(running(BOOKS + "kontor.settings.vat = 0.16"));
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("KON-1211", "a:1 differ in settings, sql.books.url;")
+                .doesNotContain("0.1");
+    }
+
+    @Test
+    void harmlessSettingsANewDataSourceAndAnEarlierVersionPassSilently() throws IOException {
+        var joining = node(BOOKS + "kontor.http.limits.per-second = 5, kontor.entities.idle = 1 minute");
+
+        assertThat(joining.compare(running(""))).isEmpty();
+        assertThat(joining.compare(List.of(new Announcement("a:1", true, Map.of()))))
+                .isEmpty();
+    }
+
+    @Test
+    void theLongestRetentionApplies() throws IOException {
+        var joining = node("kontor.retention = 30 minutes");
+
+        assertThat(joining.longest(SharedSettings.RETENTION, running(""))).hasDays(30);
+        assertThat(joining.longest(SharedSettings.RETENTION, List.of())).hasMinutes(30);
+    }
+}
