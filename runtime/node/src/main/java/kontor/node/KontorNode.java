@@ -217,7 +217,7 @@ public final class KontorNode implements AutoCloseable {
     private static ScheduledExecutorService housekeeping(NodeEntry entry, Store store, StoredPause pause) {
         var executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("housekeeping").factory());
-        executor.scheduleWithFixedDelay(() -> prune(entry.retention(), store, pause), 5, 60, TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(() -> prune(entry.retention(), store, pause), 5, 60, TimeUnit.MINUTES);
         return executor;
     }
 

@@ -149,7 +149,7 @@ final class Membership {
         var self = cluster.selfMember();
         var all = new ArrayList<Announcement>();
         for (var member : cluster.state().getMembers()) {
-            if (member.status() == MemberStatus.up() && !member.equals(self)) {
+            if (member.status().equals(MemberStatus.up()) && !member.equals(self)) {
                 all.add(Announcement.of(member, self));
             }
         }
