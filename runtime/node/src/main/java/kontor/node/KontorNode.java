@@ -1,6 +1,5 @@
 package kontor.node;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running node: store, shards and HTTP, started in this order and stopped in reverse. */
+/** A running node. It opens its HTTP port and its store, joins its cluster, deploys its release, starts its shards, and then serves. */
 public final class KontorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
@@ -68,7 +67,8 @@ public final class KontorNode implements AutoCloseable {
     private final StorageOwnership ownership;
     private boolean closed;
 
-    private KontorNode(NodeConfig config, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
+    private KontorNode(
+            NodeConfig config, NodeEntry entry, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
         this.config = config;
         this.store = parts.store();
         this.files = parts.files();
@@ -83,15 +83,15 @@ public final class KontorNode implements AutoCloseable {
         this.pekko = pekko;
         this.ingress = ingress;
         this.spans = spans;
-        this.housekeeping = housekeeping(config, store, pause);
-        files.start(() -> pause.state().paused());
+        this.housekeeping = housekeeping(entry, store, pause);
+        files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 
     /**
-     * Starts a node and waits until it accepts messages.
+     * Starts a node and waits until it accepts messages. A start that is refused has deployed nothing.
      *
      * <p>Refused with KON-1033 (a business cannot be loaded), KON-11xx (businesses do not fit together), KON-1112 (open
-     * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1207
+     * runs of a removed rule), KON-1119 (unreadable rows), KON-1201 and KON-1231 (open to others), KON-1205 to KON-1210
      * (the cluster), KON-30xx (the store), KON-4401 (the language models).
      */
     public static KontorNode start(NodeConfig config, Businesses businesses) throws InterruptedException {
@@ -126,21 +126,22 @@ public final class KontorNode implements AutoCloseable {
         var candidate = candidate(businesses);
         var meters = new NodeMeters(candidate.code().model(), spans);
         var cluster = config.cluster() == null ? null : config.cluster().get();
+        var embedder = new MiniLm();
+        NodeEntry.checkConnectors(config, embedder);
         var opened = new ArrayDeque<Runnable>();
         try {
-            var parts = NodeParts.open(config, candidate, meters, paused, opened);
+            var entry = new NodeEntry(config, early, cluster);
+            opened.push(entry::close);
+            var parts = NodeParts.open(config, candidate, meters, paused, opened, entry);
             var store = parts.store();
             var deployments = parts.deployments();
-            var embedder = new MiniLm();
             var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var series = new RaisedSeries(store, parts.pause());
             var pekko = PekkoNode.start(
-                    early,
+                    entry.joining(),
                     deployments.live(),
                     parts.files().watching(store, deployments.live()::get),
                     connectors(config, deployments, embedder, parts, signatures),
-                    config.node(),
-                    parts.joining(cluster),
                     meters,
                     series,
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
@@ -150,7 +151,7 @@ public final class KontorNode implements AutoCloseable {
             series.raise(deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = parts.webhooks().addTo(deployments.deployed());
             var ingress = Ingress.start(
-                    config.http(),
+                    entry.port(),
                     deployed,
                     pekko.gateway(),
                     store,
@@ -162,7 +163,7 @@ public final class KontorNode implements AutoCloseable {
             parts.links().listening(ingress.port());
             deployments.listen(deployed, parts.webhooks().before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(config, parts, pekko, ingress, spans);
+            return new KontorNode(config, entry, parts, pekko, ingress, spans);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
@@ -220,22 +221,22 @@ public final class KontorNode implements AutoCloseable {
     }
 
     // Each node of a cluster prunes the shards that it owns.
-    private static ScheduledExecutorService housekeeping(NodeConfig config, Store store, StoredPause pause) {
+    private static ScheduledExecutorService housekeeping(NodeEntry entry, Store store, StoredPause pause) {
         var executor = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("housekeeping").factory());
-        executor.scheduleWithFixedDelay(() -> prune(config, store, pause), 5, 60, TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(() -> prune(entry.retention(), store, pause), 5, 60, TimeUnit.MINUTES);
         return executor;
     }
 
-    private static void prune(NodeConfig config, Store store, StoredPause pause) {
+    private static void prune(Duration retention, Store store, StoredPause pause) {
         if (pause.state().paused()) {
             return;
         }
-        store.prune(Clock.systemUTC().instant().minus(config.retention())).whenComplete((pruned, failure) -> {
+        store.prune(PekkoNode.dueUntil().minus(retention)).whenComplete((pruned, failure) -> {
             if (failure != null) {
                 LOG.warn("old messages could not be deleted; retrying in an hour", failure);
             } else if (pruned > 0) {
-                LOG.info("deleted {} messages older than {} with their runs", pruned, config.retention());
+                LOG.info("deleted {} messages older than {} with their runs", pruned, retention);
             }
         });
     }

@@ -38,7 +38,12 @@ record NodeParts(
 
     /** Pushes onto {@code opened} how each part is closed, for a start that fails here or later. */
     static NodeParts open(
-            NodeConfig config, Candidate candidate, NodeMeters meters, boolean paused, Deque<Runnable> opened) {
+            NodeConfig config,
+            Candidate candidate,
+            NodeMeters meters,
+            boolean paused,
+            Deque<Runnable> opened,
+            NodeEntry entry) {
         boolean inCluster = config.cluster() != null;
         var links = new NodeLinks(config);
         var ownership = new StorageOwnership(config);
@@ -55,7 +60,12 @@ record NodeParts(
         var vendors = Vendors.open(config);
         opened.push(vendors::close);
         var deployments = new Deployments(
-                config, store, candidate, new NodeDatabases(config, store, meters)::open, files.open(store));
+                config,
+                store,
+                candidate,
+                new NodeDatabases(config, store, meters)::open,
+                files.open(store),
+                () -> entry.admit(store, ownership.identity(), keys));
         opened.push(deployments::close);
         Logs.strike(deployments.provisions().secrets());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);
@@ -64,15 +74,6 @@ record NodeParts(
         opened.push(pause::close);
         pause.limitCalls(StagingCalls.of(config, ownership.identity()));
         return new NodeParts(store, ownership, links, files, presence, keys, vendors, deployments, webhooks, pause);
-    }
-
-    /** Returns the settings with which the node joins. Seeds may lead a copy to the nodes of its original, which must then refuse it. */
-    @Nullable
-    ClusterSettings joining(@Nullable ClusterSettings cluster) {
-        var owner = ownership.identity().owner();
-        return cluster == null || cluster.roster() != null || owner.equals(Identity.FIRST.owner())
-                ? cluster
-                : cluster.withStore(cluster.store() + "/" + owner);
     }
 
     private static void awaitContact(NodeConfig config, JournalStore store) {

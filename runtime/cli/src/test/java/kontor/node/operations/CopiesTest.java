@@ -36,8 +36,10 @@ final class CopiesTest {
         var production = postgres(storageIn(folder));
         try (var running = production.start()) {
             running.enter("ada", "Adalind");
+            assertThat(production.run("doctor").out()).contains("has no archive");
             production.succeeds("backup");
         }
+        assertThat(production.run("doctor").out()).contains("backup reaches");
         var copy = production.copy();
         assertThat(copy.run("backup").err()).contains("KON-3721", "is a copy");
 

@@ -23,8 +23,7 @@ public record Identity(String owner, Role role, List<String> database, boolean s
     /** The identity of a store that has never been copied. It is not random, so a failover that loses its record changes nothing. */
     public static final Identity FIRST = new Identity("first", Role.ORIGINAL, List.of(), false);
 
-    private static final String NAME = "kontor|identity";
-    private static final int PAGE = 100;
+    private static final Identity UNRECORDED = new Identity("", Role.ORIGINAL, List.of(), false);
 
     /** What a store may do with storage that another copy of it has claimed. */
     public enum Role {
@@ -36,11 +35,9 @@ public record Identity(String owner, Role role, List<String> database, boolean s
         COPY
     }
 
-    private record Entry(long number, Identity identity) {}
-
     /** Returns the identity of a store, or empty if no node of this version has run on it. */
     public static Optional<Identity> find(PlainJournal journal) {
-        return last(journal).map(Entry::identity);
+        return Optional.of(document(journal).read()).filter(identity -> !identity.equals(UNRECORDED));
     }
 
     /** Returns the identity of a store. */
@@ -48,26 +45,14 @@ public record Identity(String owner, Role role, List<String> database, boolean s
         return find(journal).orElse(FIRST);
     }
 
-    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
-    private static Optional<Entry> last(PlainJournal journal) {
-        var entries = await(journal.read(NAME, Math.max(1, await(journal.highest(NAME))), Long.MAX_VALUE, PAGE));
-        return entries.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Entry(
-                        entries.getLast().sequence(),
-                        Wire.read(entries.getLast().payload().bytes(), Identity.class)));
-    }
-
     /** Changes the identity, also if other nodes do so at the same time, and returns the result. */
     public static Identity change(PlainJournal journal, UnaryOperator<Identity> change) {
-        while (true) {
-            var last = last(journal).orElse(new Entry(0, FIRST));
-            var next = change.apply(last.identity());
-            if ((last.number() > 0 && next.equals(last.identity()))
-                    || Journals.tryAppend(journal, NAME, last.number() + 1, Wire.write(next, Identity.class))) {
-                return next;
-            }
-        }
+        document(journal).update(before -> change.apply(before.equals(UNRECORDED) ? FIRST : before));
+        return of(journal);
+    }
+
+    private static JournalDocument<Identity> document(PlainJournal journal) {
+        return new JournalDocument<>(journal, "kontor|identity", Identity.class, UNRECORDED);
     }
 
     /** Records that a store replaces the one from which it was restored. */

@@ -3,10 +3,14 @@ package kontor.store.cassandra;
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -209,6 +213,14 @@ public final class CassandraStore extends NodeStore {
                 .map(host -> host + "/" + keyspace)
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public Optional<Instant> serverTime() {
+        var row = session.execute(SimpleStatement.newInstance("SELECT toTimestamp(now()) FROM system.local")
+                        .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_ONE))
+                .one();
+        return Optional.ofNullable(row).map(time -> time.getInstant(0));
     }
 
     @Override

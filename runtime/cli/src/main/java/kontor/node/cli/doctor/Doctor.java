@@ -67,6 +67,9 @@ public final class Doctor {
         }
         if (config.site().backup() != null) {
             config.store().continuousBackup().ifPresent(backup -> checks.add(backup.examine(config.site())));
+            if (config.store().shared()) {
+                checks.add(ArchiveCheck.of(config));
+            }
             var databases = SqlFiles.folderIn(config.data());
             if (Files.isDirectory(databases)) {
                 checks.add(Diagnosis.note(

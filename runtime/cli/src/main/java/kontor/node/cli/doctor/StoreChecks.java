@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
@@ -19,6 +20,7 @@ import kontor.node.ownership.Declarations;
 import kontor.node.release.Candidate;
 import kontor.node.release.StoreInventory;
 import kontor.node.restore.StoredPause;
+import kontor.pekko.ClockWatch;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -57,6 +59,7 @@ final class StoreChecks {
             checks.addAll(pause(store));
             checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             checks.addAll(databases(store));
+            clock(store).ifPresent(checks::add);
             return checks;
         } catch (KontorException e) {
             return Code.STORE_MOVED.is(e.code()) || Code.STORE_HALF_FILLED.is(e.code())
@@ -73,6 +76,12 @@ final class StoreChecks {
             return List.of(
                     Diagnosis.failed("embedded databases", e.toString(), "see docs/backup.md#embedded-databases"));
         }
+    }
+
+    private static Optional<Diagnosis> clock(JournalStore store) {
+        return ClockWatch.difference(store::serverTime)
+                .map(found -> Diagnosis.failed(
+                        "clock", Code.CLOCKS_DIFFER + " " + found, "synchronize both clocks, for example with NTP"));
     }
 
     private static List<Diagnosis> pause(JournalStore store) {
