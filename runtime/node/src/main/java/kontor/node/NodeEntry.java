@@ -9,12 +9,16 @@ import kontor.connectors.ai.AiConnector;
 import kontor.connectors.webhook.Sender;
 import kontor.ingress.HttpPort;
 import kontor.ingress.access.Keys;
+import kontor.kernel.message.Ids;
 import kontor.kernel.port.Embedder;
 import kontor.node.config.NodeConfig;
 import kontor.node.restore.Identity;
+import kontor.node.restore.Timelines;
 import kontor.pekko.ClusterSettings;
 import kontor.pekko.EarlySystem;
 import kontor.pekko.Joining;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,6 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeEntry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEntry.class);
+
+    private static final String DATA = "store";
 
     private final SharedSettings shared;
     private final HttpPort port;
@@ -52,13 +58,27 @@ final class NodeEntry implements AutoCloseable {
     void admit(JournalStore store, Identity identity, Keys keys) {
         port.refuseOpenAccess(keys);
         joining.clock().start(store::serverTime);
-        if (!identity.owner().equals(Identity.FIRST.owner())) {
- joining.onCopy(identity.owner());
-}
+        var data = Ids.hash(Timelines.storeOf(store.plain()), identity.owner());
+        joining.announce(DATA, data);
         joining.join();
+        requireSameData(data);
         if (!compared) {
             shared.compare(joining.others()).forEach(LOG::warn);
             compared = true;
+        }
+    }
+
+    // Seeds may lead a node to the members of another store with the same keyspace name, or to those of its own
+    // original.
+    private void requireSameData(String data) {
+        for (var other : joining.others()) {
+            if (other.isOlder() && !data.equals(other.settings().getOrDefault(DATA, data))) {
+                throw new KontorException(
+                        Code.SETTINGS_CONFLICT,
+                        other.address()
+                                + " runs on another store than this node, or on another copy of it. Give this node the same"
+                                + " database as that one, or seeds that name only the nodes of its own store");
+            }
         }
     }
 

@@ -8,17 +8,14 @@ import kontor.node.move.NodePresence;
 import kontor.node.ownership.StorageOwnership;
 import kontor.node.release.Candidate;
 import kontor.node.release.Deployments;
-import kontor.node.restore.Identity;
 import kontor.node.restore.StagingCalls;
 import kontor.node.restore.StoredPause;
 import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
-import kontor.pekko.ClusterSettings;
 import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -57,9 +57,4 @@ public record ClusterSettings(
             return "Tls[keyStore=" + keyStore + ", trustStore=" + trustStore + "]";
         }
     }
-
-    /** Returns these settings for a store with another identity. */
-    public ClusterSettings withStore(String identity) {
-        return new ClusterSettings(host, port, bind, seeds, tls, version, identity, patience, roster);
-    }
 }

@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,7 +36,6 @@ public final class Joining implements AutoCloseable {
     private final @Nullable RosterSeat seat;
     private final ClockWatch clock = new ClockWatch(CheckedClock.OF_PROCESS);
     private @Nullable Member member;
-    private String copy = "";
 
     /** A node that has joined. */
     record Member(
@@ -60,7 +60,7 @@ public final class Joining implements AutoCloseable {
         this.early = early;
         this.settings = settings;
         this.cluster = cluster;
-        this.announced = announced;
+        this.announced = new TreeMap<>(announced);
         this.seat = cluster == null || cluster.roster() == null ? null : new RosterSeat(cluster.roster());
     }
 
@@ -78,14 +78,9 @@ public final class Joining implements AutoCloseable {
         }
     }
 
-    /** Names the copy of the store that this node is on. Call it before {@link #join}. */
-    public synchronized void onCopy(String name) {
-        copy = name;
-    }
-
-    // Seeds may lead a copy to the nodes of its original, which must then refuse it. A roster lists only a store's own nodes.
-    private @Nullable ClusterSettings identified() {
-        return cluster == null || seat != null || copy.isEmpty() ? cluster : cluster.withStore(cluster.store() + "/" + copy);
+    /** Adds to what this node announces. Call it before {@link #join}. */
+    public synchronized void announce(String key, String value) {
+        announced.put(key, value);
     }
 
     /** Returns what the other members announce at present. */
@@ -101,14 +96,14 @@ public final class Joining implements AutoCloseable {
     synchronized Member member() {
         if (member == null) {
             var setup = seat == null ? ActorSystemSetup.create(models) : ActorSystemSetup.create(models, seat);
-            member = join(early == null ? system(setup, settings, identified(), announced) : early.await());
+            member = join(early == null ? system(setup, settings, cluster, announced) : early.await());
         }
         return member;
     }
 
     private Member join(ActorSystem<Void> system) {
         try {
-            var membership = new Membership(system, identified());
+            var membership = new Membership(system, cluster);
             membership.join(seat);
             if (cluster != null) {
                 replicateShardHomes(system);

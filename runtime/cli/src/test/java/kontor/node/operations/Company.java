@@ -170,7 +170,9 @@ final class Company implements AutoCloseable {
                 desk.enter(lost, "Lost with the primary");
                 server.failOverTo(standby);
             }
-            await(() -> desk.visitor().get("/db/Member/" + lost).status(), status -> status == 404);
+            // As ./kontor run does with a node that has noticed the loss.
+            await(desk.stage().node()::hasLostCommits, noticed -> noticed);
+            restart(production);
             enter(lost);
         }
     }

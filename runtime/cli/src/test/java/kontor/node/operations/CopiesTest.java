@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import kontor.node.webhook.Partner;
+import kontor.testkit.FreePorts;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -214,6 +215,21 @@ final class CopiesTest {
         assertThat(restored.run("backup").err()).contains("KON-3721");
         try (var running = production.start()) {
             assertThat(running.isPaused()).isFalse();
+            running.assertHas("ada", "Adalind");
+        }
+    }
+
+    @Test
+    void aNodeWhoseSeedsLeadToTheNodesOfAnotherStoreIsRefused() throws Exception {
+        int seed = FreePorts.one();
+        var settings = storageIn(folder) + keysIn(folder)
+                + "kontor { store.kind = third, cluster { port = %d, seeds = \"127.0.0.1:%d\" } }";
+        try (var running =
+                Installation.embedded(folder, settings.formatted(seed, seed)).start()) {
+            assertThatThrownBy(Installation.embedded(folder, settings.formatted(FreePorts.one(), seed))::start)
+                    .hasMessageContaining("runs on another store");
+
+            running.enter("ada", "Adalind");
             running.assertHas("ada", "Adalind");
         }
     }

@@ -1,14 +1,11 @@
 package kontor.node.restore;
 
-import static kontor.kernel.port.Futures.await;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import kontor.kernel.message.Wire;
-import kontor.node.internal.Journals;
+import kontor.node.internal.JournalDocument;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 

@@ -40,7 +40,11 @@ final class EncryptionState {
         var database = settings.database();
         return database == null
                 ? settings
-                : new PersonalSettings(settings.keys(), settings.masterKeys(), database.watchedBy(store.commits()), settings.requireOwner());
+                : new PersonalSettings(
+                        settings.keys(),
+                        settings.masterKeys(),
+                        database.watchedBy(store.commits()),
+                        settings.requireOwner());
     }
 
     private void begin(boolean isWanted) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.provision.Configured;
+import kontor.store.journal.CommitWatch;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
 

@@ -37,7 +37,9 @@ public final class FileCopies {
     public List<String> copyAll(JournalStore store, Predicate<String> isForgotten) {
         var present = new Listing(to);
         var source = new Listing(from);
-        return lacking(store.plain(), content -> (present.has(content) && present.size(content) >= source.size(content)) || copy(content),
+        return lacking(
+                store.plain(),
+                content -> (present.has(content) && present.size(content) >= source.size(content)) || copy(content),
                 isForgotten);
     }
 
