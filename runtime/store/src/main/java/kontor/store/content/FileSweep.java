@@ -71,7 +71,7 @@ public final class FileSweep {
 
     /** Deletes the old versions that {@link #deleteForgotten} had to leave. Refused with KON-3705 while a place does not allow that. */
     public void deleteVersions() {
-        for (var id : versioned) {
+        for (var id = versioned.peek(); id != null; id = versioned.peek()) {
             forget(id);
             versioned.remove(id);
         }
