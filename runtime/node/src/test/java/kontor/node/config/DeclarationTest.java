@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DeclarationTest {
     private static final Declaration DECLARED = Declaration.OF_NODE;
     private static final String GETTER =
-            "\\s*\\.(?:text|textOrNull|list|number|fraction|bytes|duration|flag|choice|path|readable|secret|secretLines)\\(\\s*";
+            "\\s*\\.(?:text|textOrNull|list|number|fraction|bytes|duration|flag|choice|path|readable|secret|secretLines|rotatingSecret)\\(\\s*";
     private static final Pattern KEY = Pattern.compile("\\bsource(?:\\(\\))?" + GETTER + "\"([^\"]+)\"");
     private static final Pattern KEY_OF_ENTRY = Pattern.compile("\\bentry" + GETTER + "\"([^\"]+)\"");
     private static final Pattern SECTION = Pattern.compile("\\bsource\\s*\\.(?:entries|section)\\(\\s*\"([^\"]+)\"");

@@ -10,7 +10,6 @@ import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
 import kontor.store.cassandra.cql.Login;
 import kontor.store.spi.ConfiguredStore;
-import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ public final class CassandraProvider implements StoreProvider {
 
     private static @Nullable Credentials credentials(StoreOptions source) {
         var user = source.text("store.cassandra.user");
-        var password = RotatingSecret.of(source, "store.cassandra.password-file");
+        var password = source.rotatingSecret("store.cassandra.password-file");
         if (user.isBlank() != (password == null)) {
             throw new KontorException(
                     Code.INVALID_CONFIGURATION,

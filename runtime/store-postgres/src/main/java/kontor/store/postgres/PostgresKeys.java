@@ -12,7 +12,6 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
-import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 
 /** Keeps the persons' keys in tables, next to a store or in a database of their own. A row without a key is a tombstone. */
@@ -63,7 +62,7 @@ final class PostgresKeys implements KeyStorage {
     /** Reads {@code kontor.personal.postgres}. */
     static Optional<Configured> separate(StoreOptions source) {
         var url = source.text("personal.postgres.url");
-        var password = RotatingSecret.of(source, "personal.postgres.password-file");
+        var password = source.rotatingSecret("personal.postgres.password-file");
         var schema = source.text("personal.postgres.schema");
         return url.isBlank()
                 ? Optional.empty()

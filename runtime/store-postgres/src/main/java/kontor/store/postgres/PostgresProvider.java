@@ -3,7 +3,6 @@ package kontor.store.postgres;
 import java.util.Optional;
 import kontor.store.spi.ConfiguredStore;
 import kontor.store.spi.KeyStorage;
-import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 import kontor.store.spi.StoreProvider;
 
@@ -30,7 +29,7 @@ public final class PostgresProvider implements StoreProvider {
     public ConfiguredStore configure(StoreOptions source, boolean production) {
         return new ConfiguredPostgres(new PostgresSettings(
                 PostgresUrl.rotating(
-                        source.text("store.postgres.url"), RotatingSecret.of(source, "store.postgres.password-file")),
+                        source.text("store.postgres.url"), source.rotatingSecret("store.postgres.password-file")),
                 source.text("store.postgres.schema"),
                 source.number("store.postgres.connections"),
                 source.duration("store.postgres.timeout"),

@@ -2,6 +2,7 @@ package kontor.store.spi;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,12 @@ public interface StoreOptions {
     /** Returns a secret from its variable or from the file that a key names, or null if neither is set. */
     @Nullable
     String secret(String fileKey);
+
+    /** Like {@link #secret}, but the result reads the file again each time, and gives the last secret while it cannot. */
+    default @Nullable Supplier<String> rotatingSecret(String fileKey) {
+        var first = secret(fileKey);
+        return first == null ? null : new RotatingSecret(() -> secret(fileKey), fileKey, first);
+    }
 
     /** Returns an environment variable that belongs to no key, or null if it is unset or blank. */
     default @Nullable String variable(String variable) {
