@@ -75,7 +75,7 @@
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
-    <cassandra-driver.version>4.19.3</cassandra-driver.version>
+    <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <!-- The server that tests start. -->
     <cassandra.version>5.0.9</cassandra.version>
     <aws.version>2.59.7</aws.version>
@@ -102,14 +102,15 @@
     <langchain4j.version>1.19.0</langchain4j.version>
     <langchain4j-embeddings.version>1.19.0-beta29</langchain4j-embeddings.version>
     <log4j.version>2.26.1</log4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.8</logback.version>
     <mima.version>2.4.48</mima.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.3</micrometer.version>
+    <netty.version>4.1.141.Final</netty.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
     <okhttp.version>4.12.0</okhttp.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
-    <pebble.version>4.1.1</pebble.version>
+    <pebble.version>4.1.2</pebble.version>
     <pekko.version>1.7.0</pekko.version>
     <picocli.version>4.7.7</picocli.version>
     <poi.version>6.0.0</poi.version>
@@ -127,7 +128,7 @@
     <stripe.version>33.3.0</stripe.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
-    <typesafe-config.version>1.4.9</typesafe-config.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
     <wiremock.version>3.13.2</wiremock.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -354,6 +355,14 @@
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <!-- Cassandra's driver asks for a version that lacks security fixes. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
