@@ -256,6 +256,29 @@
       <build>
         <plugins>
           <plugin>
+            <!-- The libraries in the node's jar, for vulnerability scanners. Maven skips this when it is offline. -->
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <outputFormat>json</outputFormat>
+                  <outputName>sbom.cdx</outputName>
+                  <skipNotDeployed>false</skipNotDeployed>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
@@ -267,6 +290,10 @@
                 </goals>
                 <configuration>
                   <target>
+                    <!-- Moved, so that a build that skips it packs no outdated one. -->
+                    <move todir="${folder}">
+                      <fileset dir="${project.build.directory}" includes="sbom.cdx.json" />
+                    </move>
                     <tar destfile="${folder}.tar.gz" compression="gzip" longfile="posix">
                       <tarfileset dir="${folder}" prefix="kontor-${project.version}" excludes="bin/* business-examples/*/try.sh" />
                       <tarfileset dir="${folder}" prefix="kontor-${project.version}" filemode="755" includes="bin/* business-examples/*/try.sh" />

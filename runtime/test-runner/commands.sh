@@ -148,7 +148,8 @@ package_tests() {
 
 # Builds as little as the selection allows, and sets modules to those in which to look for tests.
 build_tests() {
-    local named
+    # Listing the libraries for the archive's bill of materials takes seconds. The build of ./kontor lint does it.
+    local named lean=('-P!checks' -Dcyclonedx.skip)
     named="$(modules_of_patterns)"
     # Without a failure, only the runner is needed to say so.
     [[ "$scope" != failed ]] || { named="$(modules_of_failures)" && named="${named:-$runner}"; }
@@ -156,16 +157,16 @@ build_tests() {
     [[ -n "$modules" ]] || modules="$(modules_with_tests)"
     if [[ ${#maven_options[@]} -gt 0 ]]; then
         # The user's -pl may leave the runner out.
-        package_tests '-P!checks' -pl "$runner"
-        package_tests '-P!checks' "${maven_options[@]}"
+        package_tests "${lean[@]}" -pl "$runner"
+        package_tests "${lean[@]}" "${maven_options[@]}"
         modules="$(modules_of_last_build)"
     elif [[ "${KONTOR_BUILD:-}" == never ]] || { [[ -f "$jar" && -z "$(unbuilt_modules)" ]] && ! sources_changed_since "$stamp"; }; then
         : # Nothing needs building.
     elif [[ -n "$named" ]]; then
-        package_tests '-P!checks' -pl "$named,$runner" -am
+        package_tests "${lean[@]}" -pl "$named,$runner" -am
     else
         say "building all modules with their tests (two minutes; longer the first time, for downloads) ..."
-        package_tests '-P!checks'
+        package_tests "${lean[@]}"
         mv "$stamp.started" "$stamp"
     fi
     [[ -z "$(unbuilt_modules)" ]] ||

@@ -1,6 +1,7 @@
 package kontor.node.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.model.Json;
 import kontor.node.Patience;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +56,19 @@ class ArchiveIT {
                     .contains("All as expected");
         }
         assertThat(stop(node)).doesNotContain("WARNING");
+    }
+
+    @Test
+    void theBillOfMaterialsListsTheLibrariesOfTheNodeAndNotThoseOfTests() throws Exception {
+        var file = home.resolve("sbom.cdx.json");
+        assumeTrue(Files.exists(file) || System.getenv("CI") != null, "only the build of ./kontor lint writes it");
+        var bill = Json.parse(Files.readString(file));
+
+        assertThat(bill.path("bomFormat").asText()).isEqualTo("CycloneDX");
+        assertThat(bill.path("components"))
+                .map(component -> component.path("name").asText())
+                .contains("helidon-webserver", "netty-handler", "postgresql", "gson")
+                .doesNotContain("junit-jupiter", "greenmail", "kontor-examples-shop");
     }
 
     @Test
