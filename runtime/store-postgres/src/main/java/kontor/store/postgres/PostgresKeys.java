@@ -13,7 +13,6 @@ import kontor.sdk.spi.Code;
 import kontor.store.journal.CommitWatch;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
-import kontor.store.spi.RotatingSecret;
 import kontor.store.spi.StoreOptions;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +85,7 @@ final class PostgresKeys implements KeyStorage {
     /** Reads {@code kontor.personal.postgres}. */
     static Optional<Configured> separate(StoreOptions source) {
         var url = source.text("personal.postgres.url");
-        var password = RotatingSecret.of(source, "personal.postgres.password-file");
+        var password = source.rotatingSecret("personal.postgres.password-file");
         var schema = source.text("personal.postgres.schema");
         return url.isBlank()
                 ? Optional.empty()
