@@ -39,6 +39,10 @@ final class Epochs {
         return known != null && known.epoch() == epoch;
     }
 
+    boolean owns(int shard) {
+        return owned.containsKey(shard);
+    }
+
     boolean wasEverOwned(int shard) {
         return everOwned.contains(shard);
     }

@@ -75,8 +75,14 @@ final class PostgresRoster implements Roster {
     @Override
     public boolean renew(Node node, Duration lease) {
         var renewal = "UPDATE {schema}.member SET lease_until = " + LEASE_END + IS_NODE;
-        return database()
-                .read(session -> session.update(renewal, lease.toMillis(), node.address(), node.incarnation()) == 1);
+        return database().read(session -> {
+            boolean isListed = session.update(renewal, lease.toMillis(), node.address(), node.incarnation()) == 1;
+            if (!isListed) {
+                // A restore empties the table for a while, which expels nobody.
+                Tables.requireRestored(session);
+            }
+            return isListed;
+        });
     }
 
     @Override

@@ -95,7 +95,7 @@ final class Tables {
         @Override
         public void requireWhole(Session session) throws SQLException {
             check(session);
-            requirePrimaryKeys(session, "shard", "slot", "message", "run", "step", "event", "document", "vector");
+            requireRestored(session);
         }
 
         /** Throws unless the address still leads to this store, on a server that takes writes. Returns true. */
@@ -219,6 +219,23 @@ final class Tables {
                             + marker.shards());
         }
         return marker;
+    }
+
+    /** Throws while the tables of a store are being restored. */
+    static void requireRestored(Session session) throws SQLException {
+        requirePrimaryKeys(
+                session,
+                "shard",
+                "lane",
+                "outbox",
+                "slot",
+                "message",
+                "run",
+                "step",
+                "event",
+                "document",
+                "member",
+                "vector");
     }
 
     /** Throws unless these tables have their primary keys, which {@code pg_restore} adds when it has loaded the rows. */

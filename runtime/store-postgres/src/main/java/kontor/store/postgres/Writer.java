@@ -37,6 +37,8 @@ final class Writer implements ShardWrites, AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().daemon().name("kontor-postgres-writer").unstarted(this::run);
     private long planned = System.nanoTime();
+    /** Whether writes may be waiting that were made before the server was away. */
+    private boolean mayFollowFailover;
 
     Writer(Reads reads, Catalog nouns, Tables.Marker store, Figures figures) {
         var settings = reads.database().settings();
@@ -117,6 +119,7 @@ final class Writer implements ShardWrites, AutoCloseable {
                 write(round.writes());
             }
             boolean isIdle = round.writes().isEmpty() && round.claims().isEmpty();
+            mayFollowFailover &= queue.size() > 0;
             if ((!isIdle || probe()) && figures.succeeded()) {
                 LOG.info("PostgreSQL takes writes again");
             }
@@ -160,7 +163,7 @@ final class Writer implements ShardWrites, AutoCloseable {
         for (boolean trusting = true; ; trusting = false) {
             var batch = new Batch(writes, epochs, store.shards(), bodies, trusting);
             try {
-                if (commit(batch, trusting)) {
+                if (commit(batch, writes, trusting)) {
                     batch.answer(figures, System.nanoTime() - start);
                     return;
                 }
@@ -177,11 +180,14 @@ final class Writer implements ShardWrites, AutoCloseable {
     }
 
     /** Returns whether a batch is committed. If it is not, it never will be. Throws if the server has refused its content. */
-    private boolean commit(Batch batch, boolean trusting) throws SQLException {
+    private boolean commit(Batch batch, List<WriteQueue.Waiting> writes, boolean trusting) throws SQLException {
         try {
             return ask(session -> {
                 if (!trusting) {
                     store.check(session);
+                }
+                if (mayFollowFailover) {
+                    refuseLostEnvelopes(session, writes);
                 }
                 replan(session);
                 return batch.commit(session, nouns);
@@ -195,6 +201,14 @@ final class Writer implements ShardWrites, AutoCloseable {
             return sent != null
                     && !Failures.isLocked(e)
                     && persistently(session -> store.check(session) && sent.settle(session));
+        }
+    }
+
+    private void refuseLostEnvelopes(Session session, List<WriteQueue.Waiting> writes) throws SQLException {
+        store.requireWhole(session);
+        if (LostEnvelopes.areAmong(session, writes, epochs::owns)) {
+            database.marks().lose();
+            database.marks().refuseIfLost();
         }
     }
 
@@ -255,6 +269,7 @@ final class Writer implements ShardWrites, AutoCloseable {
     }
 
     private void note(SQLException failure) {
+        mayFollowFailover |= Failures.isOutage(failure);
         var cause = Failures.of(failure, database.settings());
         if (figures.failed(cause)) {
             LOG.warn("writes wait, and nothing that was acknowledged is lost: {}", cause.toString());

@@ -6,13 +6,18 @@ import static kontor.testkit.contract.StoreFixtures.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.port.Roster;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
+import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -153,6 +158,28 @@ final class LostCommitsTest {
     }
 
     @Test
+    void aFailoverToTheSynchronousStandbyIsNoLoss() throws IOException, SQLException {
+        try (var primary = PostgresServer.create();
+                var standby = primary.standby()) {
+            var url = "postgres://%s@127.0.0.1:%d,127.0.0.1:%d/postgres"
+                    .formatted(PostgresServer.USER, primary.port(), standby.port());
+            var both = PostgresSettings.of(PostgresUrl.parse(url, primary.password()), "kontor");
+            try (var store = Schemas.open(both);
+                    var keys = keysOf(store, both)) {
+                await(store.write(accepted(1, "a")));
+                await(append(store, 1));
+                keys.add("ada", () -> KEY);
+
+                primary.kill();
+                standby.promote();
+
+                await(store.write(accepted(2, "b")));
+                assertThat(store.commits().lost().toCompletableFuture()).isNotDone();
+            }
+        }
+    }
+
+    @Test
     void aNodeWaitsForARestoreThatIsUnderWay() {
         try (var store = Schemas.open(settings)) {
             await(store.own(1));
@@ -164,6 +191,37 @@ final class LostCommitsTest {
             Schemas.query(settings, "ALTER TABLE {schema}.vector ADD PRIMARY KEY (noun, id)");
 
             assertNoWriteIsAccepted(store);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEnvelopeIsTakenAfterAnOutageOnlyIfItsSenderStillHasIt(boolean isLost) throws IOException {
+        try (var relay = new Relay();
+                var store = Schemas.open(relay.to(settings))) {
+            await(store.own(1));
+            if (!isLost) {
+                Schemas.query(settings, "INSERT INTO {schema}.outbox VALUES (2, 1, 7, '')");
+            }
+            relay.next(Relay.Fault.CUT_BEFORE);
+
+            var taken = store.write(new ShardRecord(1, 1, 1, List.of(new ShardEvent.Taken(2, 7))));
+
+            boolean isRefused = await(taken.handle((_, failure) -> failure != null));
+            assertThat(isRefused).isEqualTo(isLost);
+            assertThat(store.commits().lost().toCompletableFuture().isDone()).isEqualTo(isLost);
+        }
+    }
+
+    @Test
+    void aRestoreThatHasEmptiedTheRosterExpelsNobody() {
+        Schemas.open(settings).close();
+        Schemas.query(settings, "ALTER TABLE {schema}.member DROP CONSTRAINT member_pkey");
+
+        try (var roster = new PostgresRoster(settings)) {
+            assertThatThrownBy(() -> roster.renew(new Roster.Node("a:1", 1), Duration.ofSeconds(1)))
+                    .asString()
+                    .contains("is being restored");
         }
     }
 
