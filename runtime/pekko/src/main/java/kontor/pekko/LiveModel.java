@@ -7,6 +7,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.run.Provisions;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.setup.Setup;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,14 @@ public final class LiveModel extends Setup {
     /** The place of the model in an actor system that starts before the model is deployed. */
     static final class Slot extends Setup {
         private volatile @Nullable LiveModel model;
+
+        /** Returns the slot of an actor system, which may also have been set up with the model itself. */
+        static Slot of(ExtendedActorSystem system) {
+            var setup = system.settings().setup();
+            var slot = setup.get(Slot.class).orElseGet(Slot::new);
+            setup.get(LiveModel.class).ifPresent(slot::fill);
+            return slot;
+        }
 
         void fill(LiveModel deployed) {
             model = deployed;

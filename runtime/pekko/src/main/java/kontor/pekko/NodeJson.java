@@ -60,7 +60,7 @@ final class NodeJson {
     // A waiter, which is an Object to the kernel, is an actor.
     private static SimpleModule references(ExtendedActorSystem system) {
         var resolver = ActorRefResolver.get(Adapter.toTyped(system));
-        var model = system.settings().setup().get(LiveModel.class);
+        var slot = LiveModel.Slot.of(system);
         var actors = new JsonDeserializer<>() {
             @Override
             public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
@@ -78,7 +78,8 @@ final class NodeJson {
             @Override
             public NounModel deserialize(JsonParser in, DeserializationContext context) throws IOException {
                 var name = in.getValueAsString();
-                var noun = model.isEmpty() ? null : model.get().get().noun(name);
+                var models = slot.model();
+                var noun = models == null ? null : models.get().noun(name);
                 if (noun == null) {
                     throw new IOException("no loaded vocabulary has the noun '" + name + "'");
                 }

@@ -77,9 +77,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
     NodeSerializer(ExtendedActorSystem system) {
         this.mapper = NodeJson.mapper(system);
         this.system = system;
-        var setup = system.settings().setup();
-        this.slot = setup.get(LiveModel.Slot.class).orElseGet(LiveModel.Slot::new);
-        setup.get(LiveModel.class).ifPresent(slot::fill);
+        this.slot = LiveModel.Slot.of(system);
     }
 
     @Override
