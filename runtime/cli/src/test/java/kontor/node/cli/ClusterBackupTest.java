@@ -115,11 +115,13 @@ final class ClusterBackupTest {
     }
 
     // A shard's slots may still change while it is quiet, and a message's summary of its runs is replaced by the runs.
+    // The owner of the key folder writes a new token every few seconds.
     private static List<String> lasting(List<Item> items) {
         return items.stream()
                 .filter(item -> !(item instanceof Item.Slotted slot) || isTimerOrWait(slot))
                 .filter(item -> !(item instanceof Item.Logged))
                 .map(item -> new String(Items.write(item), UTF_8))
+                .filter(item -> !item.contains("kontor|owner|"))
                 .distinct()
                 .toList();
     }

@@ -36,7 +36,7 @@ public final class MessageBodies {
             String type,
             boolean duplicate,
             List<RunBrief> runs,
-            @Nullable List<PendingErasure> pending) {
+            @Omitted @Nullable List<PendingErasure> pending) {
         public static Incomplete of(Accepted accepted, List<PendingErasure> pending) {
             return new Incomplete(accepted.id, accepted.type, accepted.duplicate, accepted.runs, pending);
         }

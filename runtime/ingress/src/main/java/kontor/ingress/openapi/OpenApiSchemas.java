@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.MessageBodies.Done;
+import kontor.ingress.bodies.MessageBodies.Incomplete;
 import kontor.ingress.bodies.ModelBodies.CloudEvent;
 import kontor.ingress.bodies.ModelBodies.EntityChange;
 import kontor.ingress.bodies.ModelBodies.Event;
@@ -55,7 +56,8 @@ final class OpenApiSchemas {
         events();
         // Before the routes' own: generators name a repeated unnamed schema, such as that of errors, after its first
         // use.
-        Stream.of(Problems.Body.class, Done.class, Operator.class).forEach(own::of);
+        Stream.of(Problems.Body.class, Done.class, Incomplete.class, Operator.class)
+                .forEach(own::of);
         routes.stream()
                 .flatMap(route -> Stream.of(route.doc().body(), route.doc().response()))
                 .filter(type -> type != null && name(type, "").startsWith(OWN))

@@ -153,6 +153,8 @@ class RepliesTest {
         root.send("DELETE", "/db/Account/gone", "");
         assertThat(get("/db/Account/{id=gone}").has("version")).isTrue();
         post("/db/Account/{id=gone}/replay", "");
+        post("/db/Account", "{'id':'going','status':'trial'}");
+        call(root, "DELETE /db/Account/{id=going}", "", "Prefer", "wait=0");
         post("/db/Account/{id=ada}/replay", "");
         var reads = "/db /db/Account /db/Account/count /db/Account/{id=ada} /db/Account/{id=ada}/history";
         Stream.of(reads.split(" ")).forEach(RepliesTest::get);
