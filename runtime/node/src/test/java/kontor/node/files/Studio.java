@@ -80,7 +80,9 @@ public final class Studio {
     /** Returns the files below a folder. */
     public static List<Path> filesIn(Path folder) {
         try (var all = Files.exists(folder) ? Files.walk(folder) : Stream.<Path>empty()) {
-            return all.filter(Files::isRegularFile).toList();
+            return all.filter(Files::isRegularFile)
+                    .filter(file -> !file.startsWith(folder.resolve("owners")))
+                    .toList();
         } catch (IOException | UncheckedIOException deletedMeanwhile) {
             return filesIn(folder);
         }
