@@ -31,6 +31,12 @@ final class AfterRestoreCommand extends BaseCommand {
             throw usage("there is no store in " + config.data().toAbsolutePath()
                     + "; name the restored folder with --data");
         }
+        try (var store = config.store().asTarget(config.site())) {
+            if (Identity.of(store.plain()).staging()) {
+                throw usage(
+                        "this store is a staging system; run ./kontor use-as staging to keep it one, or ./kontor use-as production");
+            }
+        }
         config.store().continuousBackup().ifPresent(backup -> backup.declareRestore(config.data()));
         try (var store = OpenStore.withoutNouns(config, Meters.NONE)) {
             new Timelines(

@@ -17,6 +17,7 @@ import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.Restoration.Result;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.config.NodeConfig;
+import kontor.node.config.StagingFolder;
 import kontor.node.move.CarriedFiles;
 import kontor.node.move.CopiedParts;
 import kontor.node.move.CopiedParts.Copied;
@@ -27,6 +28,7 @@ import kontor.node.move.EmbeddedDatabases;
 import kontor.node.move.SqlFiles;
 import kontor.node.move.StorePart;
 import kontor.node.release.DeployedModel;
+import kontor.node.restore.Identity;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -102,6 +104,12 @@ final class RestoredParts {
         var keys = keys(purpose);
         parts.copy(part -> restore(part, store, keys, purpose));
         remarks.addAll(parts.notes());
+        if (purpose == Purpose.RESTORE && Identity.of(store.plain()).staging()) {
+            remarks.add("this is the backup of a staging system, and the restored store is one too");
+            if (!config.store().shared()) {
+                StagingFolder.mark(folder(), true);
+            }
+        }
         if (purpose == Purpose.RESTORE && restored.shards() != config.site().shards()) {
             remarks.add("the store has " + restored.shards() + " shards: set kontor.shards to that for its nodes");
         }

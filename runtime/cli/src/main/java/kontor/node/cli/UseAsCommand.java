@@ -50,13 +50,6 @@ final class UseAsCommand extends BaseCommand {
                 declarations.useAsProduction();
             }
         }
-        config.store().continuousBackup().ifPresent(backup -> {
-            if (isStaging) {
-                backup.withdrawRestore(config.data());
-            } else {
-                backup.declareRestore(config.data());
-            }
-        });
         out().println(Text.plain(Move.place(config)) + " is now "
                 + (isStaging ? "a staging system" : "the production system")
                 + ", and is paused. Start its nodes, then run ./kontor resume");

@@ -128,6 +128,38 @@ final class CopiesTest {
     }
 
     @Test
+    void anEmbeddedStagingSystemNeverWritesToTheBackupOfItsOriginal() throws Exception {
+        var production =
+                Installation.embedded(folder, "kontor.backup.to = \"%s\"\n".formatted(folder.resolve("backup")));
+        var staging = production.emptied();
+        try (var running = production.start()) {
+            running.enter("ada", "Adalind");
+            await(() -> running.metric("kontor_store_backup_lag_seconds"), lag -> lag == 0);
+            staging.succeeds("restore");
+            staging.succeeds("use-as", "staging");
+
+            assertThat(staging.run("use-as", "production").err()).contains("KON-3746");
+        }
+        assertThat(staging.run("after-restore").err()).contains("is a staging system");
+        staging.succeeds("backup", folder.resolve("staging.db"));
+        var restored = production.emptied();
+        assertThat(restored.succeeds("restore", "--from", folder.resolve("staging.db"))
+                        .out())
+                .contains("backup of a staging system");
+
+        for (var copy : List.of(staging, restored)) {
+            try (var started = copy.start()) {
+                assertThat(started.erase("ada")).isEqualTo("204");
+            }
+        }
+
+        assertThat(production.succeeds("backup", "--verify").err()).contains("forgotten: 0");
+        try (var running = production.start()) {
+            running.assertHas("ada", "Adalind");
+        }
+    }
+
+    @Test
     void aCloneOfTheServerIsACopyWhileItsOriginalRunsAndAStandbyThatLagsIsNot() throws Exception {
         try (var server = PostgresServer.create()) {
             var production = Installation.on(server, folder, storageIn(folder));

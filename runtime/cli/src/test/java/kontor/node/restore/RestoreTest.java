@@ -102,6 +102,8 @@ final class RestoreTest {
         for (int i = 0; i < 2; i++) {
             restore();
             try (var stage = start(jar)) {
+                assertThat(stage.node().isPaused()).isTrue();
+                stage.operator().write("POST", "/resume", "");
                 changes.add(relabel(stage.operator(), "p1", "same"));
                 repeated.add(heardAfter(() -> stage.operator().wake(run)));
             }

@@ -152,6 +152,7 @@ class PostgresFaultsTest {
         assertThat(backup.exit()).as(backup::toString).isZero();
 
         try (var restored = new Desk(other, books.entry("books", ""))) {
+            restored.operator.write("POST", "/resume", "");
             await(() -> books.sessions(WAITS_FOR_KEY), count -> count == 1);
             proceed.complete(null);
             assertThat(restored.outcome(run)).isEqualTo("completed");

@@ -56,6 +56,7 @@ final class ForgettingKillNineIT {
             node.restart();
 
             assertThat(Practice.shown(desk)).doesNotContain(ada.traces()).contains("bobbington babbage", bob.email());
+            desk.write("POST", "/resume", "");
             desk.wake(adasRun);
             desk.awaitState(adasRun, "refused");
             var exports = kontor("export", "--url", desk.url()).out()

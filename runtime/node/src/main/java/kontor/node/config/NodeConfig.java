@@ -260,7 +260,9 @@ public record NodeConfig(
 
     /** Returns the settings with which the {@link #store} is opened. */
     public StoreSite site() {
-        return new StoreSite(data, node.shards(), acceptLoss, BackupSection.read(source));
+        var backup = BackupSection.read(source);
+        return new StoreSite(
+                data, node.shards(), acceptLoss, !store.shared() && StagingFolder.isMarked(data) ? null : backup);
     }
 
     /** Returns the settings of Cassandra, or null for any other store. */

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
 import kontor.node.config.NodeConfig;
+import kontor.node.config.StagingFolder;
 import kontor.node.move.Move;
 import kontor.node.move.NodePresence;
 import kontor.node.ownership.Claim.Standing;
@@ -35,6 +36,7 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
     public void useAsStaging() {
         requireStopped();
         // First, so that an interruption leaves no store that passes for production.
+        config.store().continuousBackup().ifPresent(_ -> StagingFolder.mark(config.data(), true));
         var staging = Identity.change(
                 store.plain(),
                 now -> now.renewed(Role.COPY).in(store.databaseIds()).withStaging(true));
@@ -53,6 +55,7 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
                         .ifPresent(storage -> claims.add(StorageOwnership.claim(config, store, kind.word, storage)));
             }
             requireSilent(claims);
+            requireNoWriter();
             new Copies(store, config.data(), say).declare();
             var successor = Identity.change(
                     store.plain(),
@@ -60,10 +63,14 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
             for (var claim : claims) {
                 if (claim.decide(successor) != Standing.OWNED) {
                     Identity.change(store.plain(), now -> now.as(Role.COPY));
-                    throw running(claim);
+                    throw running(claim.storage().title());
                 }
             }
             Identity.change(store.plain(), now -> now.as(Role.ORIGINAL));
+            config.store().continuousBackup().ifPresent(backup -> {
+                backup.declareRestore(config.data());
+                StagingFolder.mark(config.data(), false);
+            });
         } finally {
             claims.forEach(claim -> claim.storage().close());
         }
@@ -75,7 +82,7 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
         do {
             for (var claim : List.copyOf(watched)) {
                 switch (claim.watch()) {
-                    case FOREIGN -> throw running(claim);
+                    case FOREIGN -> throw running(claim.storage().title());
                     case OWNED -> watched.remove(claim);
                     case UNDECIDED -> {}
                 }
@@ -83,11 +90,18 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
         } while (!watched.isEmpty() && Pauses.briefly());
     }
 
-    private static KontorException running(Claim claim) {
+    private void requireNoWriter() {
+        var backup = config.store().continuousBackup().orElse(null);
+        var place = Places.ofBackup(config.source()).orElse(null);
+        if (backup != null && place != null && backup.isBeingWritten(place)) {
+            throw running("the backup destination " + place.address());
+        }
+    }
+
+    private static KontorException running(String storage) {
         return new KontorException(
                 Code.ORIGINAL_IS_RUNNING,
-                "a node on another copy of this store is using "
-                        + claim.storage().title() + "; stop all its nodes, and try again");
+                "a node on another copy of this store is using " + storage + "; stop all its nodes, and try again");
     }
 
     private void requireStopped() {

@@ -58,6 +58,11 @@ public final class StorageOwnership implements AutoCloseable {
             copies.recognize(before, evidence);
         }
         refresh(opened);
+        if (identity.staging()) {
+            LOG.warn(
+                    "this store is a staging system, which makes only the external calls in staging.allow-calls{}",
+                    opened.shared() ? "" : " and has no continuous backup");
+        }
         claimStorage();
         long millis = REFRESH.toMillis();
         var _ = timer.scheduleWithFixedDelay(() -> tryToRefresh(opened), millis, millis, TimeUnit.MILLISECONDS);

@@ -52,9 +52,11 @@ public record Identity(String owner, Role role, List<String> database, boolean s
         return new JournalDocument<>(journal, "kontor|identity", Identity.class, UNRECORDED);
     }
 
-    /** Records that a store replaces the one from which it was restored. */
+    /** Records that a store replaces the one from which it was restored. A staging system replaces nothing. */
     public static void succeed(JournalStore store) {
-        change(store.plain(), before -> before.renewed(Role.SUCCESSOR).in(store.databaseIds()));
+        change(
+                store.plain(),
+                before -> (before.staging ? before : before.renewed(Role.SUCCESSOR)).in(store.databaseIds()));
     }
 
     /** Whether the store is in another database than the one in which it was last used. */

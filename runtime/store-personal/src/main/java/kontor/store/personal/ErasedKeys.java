@@ -79,6 +79,6 @@ final class ErasedKeys {
                         : new PendingErasure(
                                 Code.FORGETTING_NOT_IN_BACKUP.id(),
                                 "the person's key is not yet deleted in " + backup.address()
-                                        + ", so a restore would bring them back; make the backup destination reachable"));
+                                        + ", so a restore would bring them back; make the backup destination reachable, and check that this store owns it"));
     }
 }

@@ -48,6 +48,6 @@ public interface ContinuousBackup {
     /** Allows the store in a folder to begin a new timeline in the backup of the store that it was restored from. */
     void declareRestore(Path folder);
 
-    /** Reverses {@link #declareRestore}: the store in the folder never takes the backup of another copy over. */
-    default void withdrawRestore(Path folder) {}
+    /** Watches a backup for as long as its writer may be silent, and returns whether a node is writing it. */
+    boolean isBeingWritten(Place place);
 }

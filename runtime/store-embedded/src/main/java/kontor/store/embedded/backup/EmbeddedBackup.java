@@ -1,6 +1,7 @@
 package kontor.store.embedded.backup;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -9,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
@@ -104,11 +106,20 @@ public record EmbeddedBackup() implements ContinuousBackup {
     }
 
     @Override
-    public void withdrawRestore(Path folder) {
+    public boolean isBeingWritten(Place place) {
+        var catalog = new Catalog(place);
         try {
-            SpoolFolder.in(folder).withdrawRestore();
-        } catch (IOException e) {
-            throw unwritable(folder, e);
+            var standing = catalog.standing();
+            return standing != null
+                    && Ownership.isAlive(standing.head(), catalog, InstantSource.system(), new CountDownLatch(1));
+        } catch (Damage e) {
+            throw new KontorException(
+                    Code.BACKUP_DAMAGED,
+                    "in " + place.address() + ", " + e.text() + "; name an empty backup destination",
+                    e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw interrupted(place, "watching it", new InterruptedIOException());
         }
     }
 

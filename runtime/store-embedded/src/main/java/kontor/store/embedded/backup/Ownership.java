@@ -2,6 +2,7 @@ package kontor.store.embedded.backup;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -51,7 +52,8 @@ final class Ownership {
                     recorder.mark().session(),
                     recorder.folder.identity());
             if (last != null) {
-                requireRight(last, writer, isRestored);
+                // Version 0.2.0, which names no heartbeat, let a folder that was moved to another disk continue.
+                requireRight(last, writer, isRestored || (continues && last.heartbeat() == 0));
             }
             var head = last != null && continues
                     ? new Head(last.timeline(), writer, last.end(), last.retained(), now(), false)
@@ -65,7 +67,7 @@ final class Ownership {
         }
     }
 
-    private void requireRight(Head last, Head.Writer writer, boolean isRestored) throws InterruptedException {
+    private void requireRight(Head last, Head.Writer writer, boolean isHeir) throws InterruptedException {
         if (!last.timeline().store().equals(recorder.mark().store())) {
             throw refused("holds the backup of another store. To continue that store, run ./kontor restore --from "
                     + catalog.place().address()
@@ -79,31 +81,36 @@ final class Ownership {
         if (last.writer().folder().equals(writer.folder())) {
             return;
         }
-        if (!last.closed() && isAlive(last)) {
+        if (isAlive(last, catalog, recorder.clock, closing)) {
             throw refused("is being written by another node with a copy of this store. Stop that node first, or name"
                     + " another backup destination for this one");
         }
         // A folder that was copied to another disk cannot be told from a copy whose original is merely stopped.
-        if (!isRestored) {
+        if (!isHeir) {
             throw refused("was last written from another copy of this store, at " + Micros.instant(last.written())
                     + ", and may hold changes that this one lacks. If this copy replaces that one, run ./kontor"
                     + " use-as production; otherwise name another backup destination");
         }
     }
 
-    private boolean isAlive(Head last) throws InterruptedException {
-        long silent = Math.clamp(now() - last.written(), 0, last.silence());
+    /** Returns whether the writer of a head replaces it in time. Also returns true once {@code closing} is counted down. */
+    static boolean isAlive(Head last, Catalog catalog, InstantSource clock, CountDownLatch closing)
+            throws InterruptedException {
+        if (last.closed()) {
+            return false;
+        }
+        long silent = Math.clamp(Micros.now(clock) - last.written(), 0, last.silence());
         long deadline = System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(last.silence() - silent);
         while (System.nanoTime() - deadline < 0) {
-            if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS) || hasMovedOn(last)) {
+            if (closing.await(WATCH_MILLIS, TimeUnit.MILLISECONDS) || hasMovedOn(last, catalog)) {
                 return true;
             }
         }
         // The head may look old only because this thread has stood still since it read it.
-        return hasMovedOn(last);
+        return hasMovedOn(last, catalog);
     }
 
-    private boolean hasMovedOn(Head last) {
+    private static boolean hasMovedOn(Head last, Catalog catalog) {
         return catalog.intact(Catalog.headName(last.timeline().number()))
                 .filter(head -> head.writer().number() >= last.writer().number() && !head.equals(last))
                 .isPresent();
