@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PersonalSettings(
         @Nullable Path keys, List<String> masterKeys, KeyStorage.@Nullable Configured database, Runnable requireOwner) {
+    @SuppressWarnings("UnnecessaryLambda") // Its identity says that nothing is guarded.
     private static final Runnable UNGUARDED = () -> {};
 
     /** No folder, no database, and no master key. */
