@@ -4,6 +4,8 @@ import static kontor.node.change.Operator.await;
 import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +55,14 @@ final class PendingErasureTest {
                 .send("DELETE", "/db/Member/" + id + "?forget", BodyPublishers.noBody(), "Idempotency-Key", id);
     }
 
+    private static boolean holds(Path place, String file) {
+        try (var paths = Files.walk(place)) {
+            return paths.anyMatch(path -> path.toString().contains(file));
+        } catch (IOException | UncheckedIOException notWrittenYet) {
+            return false;
+        }
+    }
+
     private static void awaitComplete(Stage stage, String id) {
         await(() -> forget(stage, id).status(), status -> status == 204);
     }
@@ -62,9 +72,11 @@ final class PendingErasureTest {
         var backup = folder.resolve("backup");
         var settings = "kontor { shards = 4, backup.to = \"%s\" }".formatted(backup);
         try (var stage = new Stage(folder, jar, settings)) {
-            join(stage, "ada");
+            var portrait = join(stage, "ada");
             join(stage, "bob");
             await(() -> backup.resolve("keys/folder.json"), Files::exists);
+            // Only a file that has reached the backup can remain there.
+            await(() -> holds(backup.resolve("files"), portrait), found -> found);
             Files.move(backup, folder.resolve("away"));
 
             var answer = forget(stage, "ada");
