@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import kontor.ingress.Ingress;
 import kontor.node.Businesses;
+import kontor.node.HeapWatch;
 import kontor.node.KontorNode;
 import kontor.node.Logs;
 import kontor.node.config.NodeConfig;
@@ -73,6 +74,7 @@ public final class RunCommand implements Callable<Integer> {
         Logs.use(config.log());
         config.report().remarks().forEach(LOG::warn);
         var businesses = Businesses.loadForNode(config);
+        HeapWatch.start();
         var stop = new CompletableFuture<Optional<String>>();
         var stopped = new CountDownLatch(1);
         Runtime.getRuntime()

@@ -1,7 +1,9 @@
 package kontor.kernel.guard;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops code that was given up, which Java cannot do from outside. A node adds a call of {@link #check} to the loops of
@@ -13,7 +15,22 @@ public final class Brake {
     /** All that a loop reads, as long as nothing is to be stopped. */
     private static volatile boolean applied;
 
+    /** A rule that is not the cause of a shortage of heap usually ends within this many turns of its loops. */
+    static final int TURNS_IN_SHORTAGE = 250;
+
+    private static volatile @Nullable Shortage shortage;
+
     private Brake() {}
+
+    private record Shortage(String message, Map<Thread, Integer> turns) {}
+
+    private static final class HeapIsShort extends Error {
+        private static final long serialVersionUID = 1L;
+
+        HeapIsShort(String message) {
+            super(message);
+        }
+    }
 
     private static final class Stopped extends Error {
         private static final long serialVersionUID = 1L;
@@ -25,9 +42,40 @@ public final class Brake {
 
     /** Throws if the calling thread is to stop; and again at each turn of a loop that catches it. */
     public static void check() {
-        if (applied && STOPPING.contains(Thread.currentThread())) {
+        if (applied) {
+            stopIfDue(Thread.currentThread());
+        }
+    }
+
+    private static void stopIfDue(Thread thread) {
+        if (STOPPING.contains(thread)) {
             throw new Stopped();
         }
+        var now = shortage;
+        // Runs and steps have virtual threads. The others are pooled, so their turns are those of many calls.
+        if (now != null && thread.isVirtual() && now.turns().merge(thread, 1, Integer::sum) > TURNS_IN_SHORTAGE) {
+            var error = new HeapIsShort(now.message());
+            if (mayStop(error.getStackTrace())) {
+                throw error;
+            }
+            now.turns().remove(thread);
+        }
+    }
+
+    /**
+     * Makes every loop that keeps turning throw an error with this message, until {@link #endShortage}. Java cannot tell which virtual
+     * thread fills the heap.
+     */
+    public static synchronized void beginShortage(String message) {
+        if (shortage == null) {
+            shortage = new Shortage(message, new ConcurrentHashMap<>());
+            applied = true;
+        }
+    }
+
+    public static synchronized void endShortage() {
+        shortage = null;
+        settle();
     }
 
     /** Is called in place of {@code System.exit}. */
@@ -69,6 +117,6 @@ public final class Brake {
     }
 
     private static synchronized void settle() {
-        applied = !STOPPING.isEmpty();
+        applied = shortage != null || !STOPPING.isEmpty();
     }
 }
