@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import kontor.kernel.model.Json;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.HistoryReader;
-import kontor.node.history.Ledger;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
 
@@ -24,7 +23,7 @@ import kontor.node.history.Nodes;
  *
  * @param environment that of one of the cluster's nodes
  */
-record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver load) {
+record ClusterBackups(Path folder, Map<String, String> environment, List<Path> businesses, LoadDriver load) {
     /** A backup, with the entries that were acknowledged before it began. */
     record Made(Path place, int nodes, long heldMillis, Set<String> acknowledged) {}
 
@@ -39,10 +38,10 @@ record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver l
                 place, printed.path("nodes").asInt(), printed.path("heldMillis").asLong(), acknowledged);
     }
 
-    /** Restores a backup into a new keyspace, and backs that up without nodes. */
-    Made throughKeyspace(Made backup) throws IOException {
+    /** Restores a backup into the empty store that these variables name, and backs that up without nodes. */
+    Made through(Map<String, String> emptyStore, Made backup) throws IOException {
         var other = new HashMap<>(environment);
-        other.put("KONTOR_CASSANDRA_KEYSPACE", "restored");
+        other.putAll(emptyStore);
         kontor(other, "restore", "--from", backup.place().toString());
         var place = Files.createTempDirectory(folder, "backup");
         var printed = kontor(other, "backup", place.toString());
@@ -65,7 +64,7 @@ record ClusterBackups(Path folder, Map<String, String> environment, LoadDriver l
                         one.entry(), backup.acknowledged().contains(one.entry().id())))
                 .toList();
         assertThat(backup.acknowledged()).isNotEmpty();
-        try (var node = NodeProcess.start(home, List.of(BusinessJar.of(home, Ledger.class)), single);
+        try (var node = NodeProcess.start(home, businesses, single);
                 var clients = new Nodes(List.of(node.url()))) {
             kontor(Map.of(), "resume", "--url", node.url().toString());
             return new HistoryReader(clients).check(sent, load.era(), load.began());

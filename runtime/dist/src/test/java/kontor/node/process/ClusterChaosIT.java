@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Map;
 import java.util.stream.IntStream;
-import kontor.node.Patience;
 import kontor.node.access.Caller;
-import kontor.node.history.LoadDriver;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,24 +140,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
     @Order(9)
     @EnabledIf("makesBackups")
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws IOException {
-        load = new LoadDriver(clients, "backup", PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
-        pass(CALM);
-        var backups = new ClusterBackups(folder, cluster.node(0).environment(), load);
-        var made = new ArrayList<ClusterBackups.Made>();
-        for (int i = 0; i < BACKUPS; i++) {
-            made.add(backups.make());
-            say("a backup of %d nodes held writes for %d ms"
-                    .formatted(made.getLast().nodes(), made.getLast().heldMillis()));
-        }
-        nothingIsLostOrDoubled(0);
-        assertThat(load.again()).as("refused or repeated").isEmpty();
-        assertThat(made).map(ClusterBackups.Made::nodes).containsOnly(NODES);
-        if (BACKUPS > 1) {
-            made.set(0, backups.throughKeyspace(made.getFirst()));
-        }
-        for (var one : made) {
-            assertThat(backups.faultsOfRestored(one)).isEmpty();
-        }
+        backupsRestoreEveryEffectOnce(BACKUPS, Map.of("KONTOR_CASSANDRA_KEYSPACE", "restored"));
     }
 
     static boolean makesBackups() {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -48,6 +49,8 @@ abstract class ClusterUnderLoad {
     private final long seed = System.nanoTime();
     final Random random = new Random(seed);
     private final List<Sent> all = new ArrayList<>();
+    private final List<Path> businesses = new ArrayList<>();
+    private Path folder;
     private Instant ready;
     private HistoryReader reader;
     ClusterProcesses cluster;
@@ -64,7 +67,8 @@ abstract class ClusterUnderLoad {
         say("seed " + seed);
         var began = Instant.now();
         Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
-        var businesses = new ArrayList<>(List.of(moreBusinesses));
+        this.folder = folder;
+        businesses.addAll(List.of(moreBusinesses));
         businesses.add(BusinessJar.of(folder, Ledger.class));
         cluster = ClusterProcesses.start(folder, store, count, businesses);
         clients = cluster.clients();
@@ -153,6 +157,32 @@ abstract class ClusterUnderLoad {
         pass(seconds);
         end.happen();
         takeover("the store was back");
+    }
+
+    /**
+     * Makes backups while clients send, and restores each on a single node.
+     *
+     * @param emptyStore the variables that name an empty store, through which the first of several backups passes
+     */
+    void backupsRestoreEveryEffectOnce(int count, Map<String, String> emptyStore) throws IOException {
+        load = new LoadDriver(clients, "backup", PER_SECOND, random.nextLong(), Patience.USUAL).start(CLIENTS);
+        pass(CALM);
+        var backups = new ClusterBackups(folder, cluster.node(0).environment(), businesses, load);
+        var made = new ArrayList<ClusterBackups.Made>();
+        for (int i = 0; i < count; i++) {
+            made.add(backups.make());
+            say("a backup of %d nodes held writes for %d ms"
+                    .formatted(made.getLast().nodes(), made.getLast().heldMillis()));
+        }
+        nothingIsLostOrDoubled(0);
+        assertThat(load.again()).as("refused or repeated").isEmpty();
+        assertThat(made).map(ClusterBackups.Made::nodes).containsOnly(cluster.size());
+        if (count > 1) {
+            made.set(0, backups.through(emptyStore, made.getFirst()));
+        }
+        for (var one : made) {
+            assertThat(backups.faultsOfRestored(one)).isEmpty();
+        }
     }
 
     /** The state after each fault is final: no node that was away has added to it later. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.node.history.Guests;
 import kontor.testkit.postgres.PostgresServer;
@@ -67,6 +68,15 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     @AfterEach
     void noGuestHasLostTheirKey() {
         assertThat(guests.stopAndCheck()).isEmpty();
+    }
+
+    @Test
+    @Order(0)
+    void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws Exception {
+        primary.execute("postgres", "CREATE DATABASE restored OWNER " + ROLE);
+        var url = "postgres://%s:%s@127.0.0.1:%d/restored".formatted(ROLE, PASSWORD, primary.port());
+        backupsRestoreEveryEffectOnce(
+                Integer.getInteger("kontor.backups", Chaos.size(1, 5)), Map.of("KONTOR_POSTGRES_URL", url));
     }
 
     @Test
