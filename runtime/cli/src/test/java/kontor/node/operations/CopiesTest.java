@@ -8,12 +8,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import kontor.node.webhook.Partner;
 import kontor.testkit.FreePorts;
+import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
+import kontor.testkit.s3.S3Server;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,68 @@ final class CopiesTest {
         try (var running = production.start()) {
             assertThat(running.isPaused()).isFalse();
             production.succeeds("backup");
+            running.assertHas("ada", "Adalind");
+        }
+    }
+
+    @Test
+    void aCopiedKeyspaceIsPausedAndCannotChangeTheKeysOrTheBackupOfItsOriginal() throws Exception {
+        var cassandra = CassandraServer.shared();
+        var settings = storageIn(folder) + keysIn(folder)
+                + "kontor.store { kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", datacenter = datacenter1, keyspace = %s } }";
+        int port = cassandra.address().getPort();
+        var production = Installation.embedded(folder, settings.formatted(port, "desk_original"));
+        try (var running = production.start()) {
+            running.enter("ada", "Adalind");
+            production.succeeds("backup");
+        }
+        Keyspaces.copy(cassandra, "desk_original", "desk_copy");
+        var copy = Installation.embedded(folder, settings.formatted(port, "desk_copy"));
+
+        try (var staging = copy.start()) {
+            assertThat(staging.isPaused()).isTrue();
+            staging.assertHas("ada", "Adalind");
+            assertThat(staging.resumed().erase("ada")).isEqualTo("409 KON-3742");
+        }
+        assertThat(copy.run("backup").err()).contains("KON-3721");
+
+        production.succeeds("backup", "--verify");
+        try (var running = production.start()) {
+            assertThat(running.isPaused()).isFalse();
+            running.assertHas("ada", "Adalind");
+        }
+    }
+
+    @Test
+    void aDumpCannotDeleteWhatItsOriginalKeepsInS3() throws Exception {
+        var s3 = S3Server.shared();
+        var login = "{ endpoint = \"%s\", access-key = \"%s\", secret-key-file = \"%s\" }"
+                .formatted(
+                        s3.endpoint(), S3Server.ACCESS_KEY, Files.writeString(folder.resolve("secret"), s3.secret()));
+        var production = postgres("""
+                kontor.backup { to = "s3://%s", s3 %s }
+                kontor.files { place = "s3://%s", s3 %s }
+                kontor.personal.master-key-file = "%s"
+                """.formatted(
+                        s3.newBucket(),
+                        login,
+                        s3.newBucket(),
+                        login,
+                        Files.writeString(folder.resolve("master"), "m".repeat(32))));
+        try (var running = production.start()) {
+            running.enter("ada", "Adalind");
+            production.succeeds("backup");
+        }
+        var copy = production.copy();
+
+        try (var staging = copy.start()) {
+            assertThat(staging.isPaused()).isTrue();
+            assertThat(staging.resumed().erase("ada")).startsWith("20");
+        }
+        assertThat(copy.run("backup").err()).contains("KON-3721");
+
+        assertThat(production.succeeds("backup", "--verify").err()).contains("forgotten: 0");
+        try (var running = production.start()) {
             running.assertHas("ada", "Adalind");
         }
     }
