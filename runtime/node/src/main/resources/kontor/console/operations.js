@@ -24,11 +24,18 @@ export function buttons(run, releases, onDone) {
     label: "Move to newest",
     ask: "Continue with the newest code, although the recorded steps had different values?",
   };
+  const undo = {
+    label: run.state === "cancelled" ? "Undo" : "Cancel and undo",
+    kind: "danger",
+    ask: "Execute the undo blocks of this run, and leave it cancelled?",
+  };
+  const staying = offers(run, "undo") ? "Its steps stay in effect, and its undo blocks are not executed." : "Its steps stay in effect.";
   return [
     button("retry", { label: "Retry", kind: "primary" }),
     button("wake", { label: "Wake", kind: "primary" }),
     releases && run.release !== releases.running ? button("newest", move, "retry?newest=true") : null,
     run.endedAt ? button("cancel", { label: isInBatch(run) ? "Take out of batch" : "Dismiss" }) : null,
-    run.endedAt ? null : button("cancel", { label: "Cancel", kind: "danger", ask: "Cancel this run at its next step?" }),
+    run.endedAt ? null : button("cancel", { label: "Cancel", kind: "danger", ask: `Cancel this run at its next step? ${staying}` }),
+    button("undo", undo, "cancel?undo=true"),
   ];
 }

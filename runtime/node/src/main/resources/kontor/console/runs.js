@@ -148,10 +148,22 @@ export function RunPage({ id }) {
     { title: run.rule, actions: buttons(run, releases, reload) },
     h(Failure, { error }),
     run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail) : null,
+    run.inEffect ? h(InEffect, run.inEffect) : null,
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),
     h(Talks, { steps: run.steps }),
     h("h2", null, `Steps (${run.steps.length})`),
     run.steps.length ? h("ol", { class: "bars card" }, run.steps.map((step) => h(Step, { key: step.index, step, from, length: to - from }))) : h("p", { class: "faint" }, "None recorded."),
     run.result !== null && run.result !== undefined ? [h("h2", null, "Result"), h(Json, { value: run.result })] : null,
+  );
+}
+
+/** Says what a run that was cancelled without undo has left behind. */
+function InEffect({ count, steps, undos }) {
+  const named = steps.map((step) => `${step.kind} ${step.target}`).join(", ");
+  return h(
+    "p",
+    { class: "card in-effect" },
+    `These steps stay in effect: ${named}${count > steps.length ? `, and ${count - steps.length} more` : ""}.`,
+    undos ? " The run's undo blocks have not been executed." : null,
   );
 }

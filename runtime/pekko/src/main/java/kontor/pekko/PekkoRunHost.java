@@ -223,6 +223,11 @@ final class PekkoRunHost implements RunHost {
     }
 
     @Override
+    public boolean isStopping() {
+        return execution.stopping;
+    }
+
+    @Override
     public void record(Progress progress) {
         var placed = execution.record();
         localShard.tell(new ShardCommand.Record(execution.run, execution.token, progress));

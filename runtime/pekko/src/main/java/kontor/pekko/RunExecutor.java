@@ -49,6 +49,7 @@ final class RunExecutor {
         final long token;
         final Map<Integer, CompletableFuture<Outcome>> replies = new HashMap<>();
         volatile boolean cancelled;
+        volatile boolean stopping;
         volatile boolean over;
         /** Whether the run holds a concurrency permit, which must not be returned before its call has ended. */
         volatile boolean limited;
@@ -183,6 +184,13 @@ final class RunExecutor {
         var execution = executions.get(run);
         if (execution != null) {
             execution.reply(step).complete(outcome);
+        }
+    }
+
+    void stop(String run) {
+        var execution = executions.get(run);
+        if (execution != null) {
+            execution.stopping = true;
         }
     }
 

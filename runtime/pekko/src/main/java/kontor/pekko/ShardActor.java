@@ -292,6 +292,7 @@ final class ShardActor {
             case Effect.Recorded(var run, var token) -> runs.recorded(run, token);
             case Effect.Replied(var run, var step, var outcome) -> runs.replied(run, step, outcome);
             case Effect.RequestCancel(var run) -> runs.cancel(run);
+            case Effect.RequestStop(var run) -> runs.stop(run);
             case Effect.Abandon(var run, var token) -> runs.forget(run, token);
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted submitted -> reply(submitted.waiter(), submitted);

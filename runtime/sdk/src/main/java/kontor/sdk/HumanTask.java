@@ -7,6 +7,7 @@ import static kontor.sdk.Do.send;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Email.Mail;
@@ -17,7 +18,7 @@ import kontor.sdk.spi.Run;
 import kontor.sdk.spi.TaskNotice;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code user.decide} with ordinary steps: a task, a wait, a reminder and a deadline. */
+/** Implements {@code user.decide} with ordinary steps: a task, a wait, a reminder and a deadline. Both follow later changes of the task. */
 final class HumanTask {
     private HumanTask() {}
 
@@ -29,9 +30,34 @@ final class HumanTask {
         Instant due = question.deadline() == null ? null : now().plus(question.deadline());
         var task = db.create($.Task, task(question, due));
         mail(task, task.title());
-        var answer = awaitWithReminder(question, task, due);
-        return answer.map(completed -> new Decision(completed.id(), completed.outcome(), completed.reason()))
-                .orElseGet(() -> expire(task));
+        return follow(task, question.reminder() == null ? null : now().plus(question.reminder()), due);
+    }
+
+    private static Decision follow(Task created, @Nullable Instant firstReminder, @Nullable Instant firstDue) {
+        var task = created;
+        var reminder = firstReminder;
+        var due = firstDue;
+        while (true) {
+            boolean reminds = reminder != null && (due == null || reminder.isBefore(due));
+            var answer = awaitAnswer(task, reminds ? reminder : due);
+            if (answer.isPresent()) {
+                return new Decision(
+                        answer.get().id(), answer.get().outcome(), answer.get().reason());
+            }
+            var current = Run.current().mayFind() ? db.find($.Task, task.id()).orElse(null) : task;
+            if (current == null || current.state() != Task.State.OPEN) {
+                return current == null ? new Decision(task.id(), Task.EXPIRED, null) : decision(current);
+            }
+            boolean isRescheduled = !Objects.equals(current.due(), task.due());
+            if (reminds) {
+                mail(current, "Reminder: " + current.title());
+                reminder = null;
+            } else if (!isRescheduled) {
+                return expire(task);
+            }
+            due = isRescheduled ? current.due() : due;
+            task = current;
+        }
     }
 
     private static Task task(Question question, @Nullable Instant due) {
@@ -57,18 +83,6 @@ final class HumanTask {
         }
     }
 
-    private static Optional<Completed> awaitWithReminder(Question question, Task task, @Nullable Instant due) {
-        if (question.reminder() != null
-                && (due == null || now().plus(question.reminder()).isBefore(due))) {
-            var early = awaitAnswer(task, now().plus(question.reminder()));
-            if (early.isPresent()) {
-                return early;
-            }
-            mail(task, "Reminder: " + task.title());
-        }
-        return awaitAnswer(task, due);
-    }
-
     private static Optional<Completed> awaitAnswer(Task task, @Nullable Instant until) {
         var ofThisTask = $.Task.id.is(task.id());
         return until == null
@@ -84,6 +98,10 @@ final class HumanTask {
         } catch (KontorException answered) {
             last = db.get($.Task, task.id());
         }
-        return new Decision(last.id(), last.outcome() == null ? Task.EXPIRED : last.outcome(), last.reason());
+        return decision(last);
+    }
+
+    private static Decision decision(Task closed) {
+        return new Decision(closed.id(), closed.outcome() == null ? Task.EXPIRED : closed.outcome(), closed.reason());
     }
 }

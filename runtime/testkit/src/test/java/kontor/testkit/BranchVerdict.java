@@ -15,6 +15,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.EachPage;
 import kontor.kernel.where.Filter;
 import kontor.testkit.words.Mark;
 
@@ -62,6 +63,17 @@ final class BranchVerdict {
                     .isEqualTo(Json.text(Json.of(step.outcome())));
         }
         if (parent.rule().equals("Forks.raced") && parent.row() == null && parent.state() == RunState.COMPLETED) {
+            var winner = Branches.runOf(completed.getFirst());
+            assertThat(marks.entrySet())
+                    .as("the branches of %s that still hold something", parent)
+                    .filteredOn(own ->
+                            own.getValue().contains("held") && !own.getValue().contains("released"))
+                    .map(own -> join(simulation.store.run(own.getKey()))
+                            .orElseThrow()
+                            .run())
+                    .filteredOn(branch -> EachPage.parentOf(branch).equals(parent.id()) && !isCancelledByHand(branch))
+                    .map(RunRecord::id)
+                    .containsExactly(winner);
             assertThat(marks.get(parent.id()))
                     .containsExactly("won by " + completed.getFirst().target());
         }
@@ -74,9 +86,7 @@ final class BranchVerdict {
             if (run.row() == null && run.state() == RunState.COMPLETED) {
                 assertThat(own).as("marks of %s", run).containsExactly("right");
             }
-        } else if (run.row() != null
-                && !isCancelledByHand(run)
-                && steps.stream().anyMatch(StepKind.UNDO::is)) {
+        } else if (run.row() != null && !isCancelledByHand(run)) {
             long held = own.stream().filter("held"::equals).count()
                     - own.stream().filter("released"::equals).count();
             assertThat(held).as("held by %s", run).isEqualTo(run.state() == RunState.COMPLETED ? 1 : 0);

@@ -110,6 +110,9 @@ final class FlowStage {
     }
 
     private JsonNode partner(Witness.Call call) throws IOException {
+        if (call.connector().equals("email")) {
+            return DefaultAnswers.to(call);
+        }
         // A connector that spends money goes by its attempt, which must be as stable as the key.
         var step = CallAttempt.CURRENT.get().doubt().step();
         assertThat(steps.computeIfAbsent(call.key(), _ -> step)).isEqualTo(step);
@@ -161,6 +164,10 @@ final class FlowStage {
         node.work(steps);
     }
 
+    void crash() {
+        node.crash();
+    }
+
     /** Cancels the stored runs of a rule, and returns whether one was still open. */
     boolean cancelAll(String rule) {
         var operated = join(store.runs(null, rule, 100, null)).items().stream()
@@ -176,6 +183,11 @@ final class FlowStage {
 
     void after(Duration duration) {
         node.advance(duration);
+    }
+
+    /** Moves the time to the next timer within a duration, and lets nothing happen yet. */
+    void beginAfter(Duration duration) {
+        node.fireTimers(node.now().plus(duration));
     }
 
     RunRecord run(String message) {

@@ -25,6 +25,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -340,7 +341,8 @@ final class Simulation implements Witness {
             retries.merge(run.id(), 1, Integer::sum);
         }
         var before = last.put(run.id(), run.state());
-        if (before == RunState.COMPLETED || before == RunState.CANCELLED) {
+        boolean losesLate = before == RunState.COMPLETED && Branches.NOT_NEEDED.equals(run.error());
+        if ((before == RunState.COMPLETED && !losesLate) || before == RunState.CANCELLED) {
             revived.add(run.id() + " of " + run.rule() + " was " + before + " and is " + run.state());
         }
     }

@@ -1,5 +1,6 @@
 package kontor.node.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.terminal.Text;
@@ -25,8 +26,26 @@ abstract class RunOperation extends NodeCommand {
             printJson(answer);
         } else {
             out().println("run " + Text.of(answer, "id") + " is now " + Text.of(answer, "state"));
+            printEffects(answer.path("inEffect"));
         }
         return ExitCode.OK;
+    }
+
+    private void printEffects(JsonNode left) {
+        if (left.isMissingNode()) {
+            return;
+        }
+        out().println("These steps stay in effect:");
+        for (var step : left.path("steps")) {
+            out().println("  " + Text.of(step, "index") + " " + Text.of(step, "kind") + " " + Text.of(step, "target"));
+        }
+        int more = left.path("count").asInt() - left.path("steps").size();
+        if (more > 0) {
+            out().println("  and " + more + " more");
+        }
+        if (left.path("undos").asInt() > 0) {
+            out().println("Its undo blocks have not been executed. To execute them: ./kontor cancel " + id + " --undo");
+        }
     }
 
     /** Adds the operation's options. */
@@ -59,11 +78,22 @@ abstract class RunOperation extends NodeCommand {
     /** Cancels a run. */
     @Command(
             name = "cancel",
-            description = "Cancel a run at its next step, or dismiss a failed one; completed steps stay in effect.",
+            description =
+                    "Cancel a run at its next step, or dismiss a failed one; completed steps stay in effect unless you pass --undo.",
             footer = {"", "Example: ./kontor runs --state sleeping, then ./kontor cancel RUN"})
     static final class Cancel extends RunOperation {
+        @Option(
+                names = "--undo",
+                description = "Also execute the run's undo blocks (compensations), even after an earlier cancel.")
+        private boolean undo;
+
         Cancel() {
             super("cancel");
+        }
+
+        @Override
+        ApiPath with(ApiPath address) {
+            return undo ? address.with("undo", "true") : address;
         }
     }
 

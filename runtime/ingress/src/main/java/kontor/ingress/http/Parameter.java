@@ -49,6 +49,7 @@ public record Parameter(String in, String schema, String description) {
                     "retry:newest",
                     new Parameter(
                             "query", "boolean", "Move the run to the newest code, whatever the values of its steps")),
+            Map.entry("cancel:undo", new Parameter("query", "boolean", "Also execute the run's compensations")),
             Map.entry("file:name", new Parameter("query", "string", "The file's name")),
             Map.entry("seconds", new Parameter("query", "integer", "How long the link is valid; an hour by default")),
             Map.entry("days", new Parameter("query", "integer", "The length of the forecast; 30 by default")),

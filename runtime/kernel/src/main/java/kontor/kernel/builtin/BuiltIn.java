@@ -230,6 +230,15 @@ public final class BuiltIn implements Business {
             send($.Task.completed, new Task.Completed(task.id(), answer.outcome(), answer.reason()));
             return done;
         });
+
+        final Rule reassign = on($.Task.assignee.changes(), task -> TaskChanges.reassigned(task.id()))
+                .when(task -> task.state() == Task.State.OPEN && task.assignee() != null);
+
+        final Rule reschedule = on($.Task.due.changes(), task -> TaskChanges.rescheduled(task))
+                .when(task -> task.state() == Task.State.OPEN && task.due() != null);
+
+        final Rule remove = on($.Task.deleted, task -> TaskChanges.deleted(task.id()))
+                .when(task -> task.state() == Task.State.OPEN);
     }
 
     /** {@code $.Analytics} and {@code $.Usage}. */

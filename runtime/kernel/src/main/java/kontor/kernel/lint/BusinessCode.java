@@ -58,7 +58,8 @@ public final class BusinessCode {
                         .orElse(null));
         this.scan = () -> new OutsideScan(businesses, classes);
         this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read)
-                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)));
+                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)))
+                .withoutUndoIn(facts.undos().rulesWithoutUndo(own));
     }
 
     private static Class<?> vocabulary(Index index) {

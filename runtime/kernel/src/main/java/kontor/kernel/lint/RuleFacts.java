@@ -18,6 +18,7 @@ final class RuleFacts {
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
     private final Map<String, Object> lambdas = new HashMap<>();
+    private final UndoScan undos = new UndoScan();
 
     record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
         static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
@@ -52,7 +53,12 @@ final class RuleFacts {
         var fingerprint = rule.fingerprint();
         byFingerprint.put(fingerprint, new Facts(rule.does(wires), words, waits));
         races.computeIfAbsent(fingerprint, _ -> rule.checkThenAct());
+        undos.read(fingerprint, rule.methods());
         return fingerprint;
+    }
+
+    UndoScan undos() {
+        return undos;
     }
 
     private @Nullable String word(FieldInstruction load) {

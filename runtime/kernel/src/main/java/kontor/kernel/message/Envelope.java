@@ -64,15 +64,38 @@ public sealed interface Envelope {
         }
     }
 
-    /** The only run of a page of an {@code all} or {@code first}, when it began, and its outcome. */
-    record BranchEnd(String run, Instant startedAt, Outcome outcome) {
+    /**
+     * The only run of a page of an {@code all} or {@code first}, when it began, and its outcome.
+     *
+     * @param undos whether it has completed with compensations, which it must execute if its result comes too late
+     */
+    record BranchEnd(
+            String run,
+            Instant startedAt,
+            Outcome outcome,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean undos) {
+        /** Reports a branch without compensations. */
+        public BranchEnd(String run, Instant startedAt, Outcome outcome) {
+            this(run, startedAt, outcome, false);
+        }
+
         /** Returns a copy with another form of the outcome. */
         public BranchEnd with(Outcome other) {
-            return new BranchEnd(run, startedAt, other);
+            return new BranchEnd(run, startedAt, other, undos);
         }
     }
 
-    /** The run of an {@code each} was cancelled, which cancels the open runs of this page. */
+    /** The run of an {@code each} was cancelled, which cancels the open runs of this page; with {@code undo}, they compensate. */
     record PageCancelled(
-            String run, int step, int page, @Nullable String by) implements Envelope {}
+            String run,
+            int step,
+            int page,
+            @Nullable String by,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean undo)
+            implements Envelope {
+        /** Cancels without asking for compensation. */
+        public PageCancelled(String run, int step, int page, @Nullable String by) {
+            this(run, step, page, by, false);
+        }
+    }
 }

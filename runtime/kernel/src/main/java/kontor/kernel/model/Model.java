@@ -39,6 +39,7 @@ public final class Model {
     private final Map<String, List<String>> watched = new HashMap<>();
 
     private final Map<String, String> ruleAliases;
+    private final Set<String> withoutUndo;
 
     Model(
             Map<String, NounModel> nouns,
@@ -46,7 +47,9 @@ public final class Model {
             Map<String, RuleModel> rules,
             Map<String, List<Trigger<?>>> triggers,
             List<String> businesses,
-            Deployment deployment) {
+            Deployment deployment,
+            Set<String> withoutUndo) {
+        this.withoutUndo = withoutUndo;
         var lineage = deployment.lineage();
         this.deployment = deployment;
         nouns.forEach((name, noun) -> this.nouns.put(name, lineage.applyTo(noun)));
@@ -89,7 +92,17 @@ public final class Model {
         all.addAll(other.awaited());
         var joined = new Deployment(
                 other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all, other.timeline());
-        return new Model(nouns, verbs, rules, triggers, businesses, joined);
+        return new Model(nouns, verbs, rules, triggers, businesses, joined, withoutUndo);
+    }
+
+    /** Returns a copy which knows that the rules with these fingerprints register no compensation. Internal. */
+    public Model withoutUndoIn(Set<String> fingerprints) {
+        return new Model(nouns, verbs, rules, triggers, businesses, deployment, fingerprints);
+    }
+
+    /** Whether the code that a run follows may register a compensation. Internal. */
+    public boolean mayUndo(RunRecord run) {
+        return !withoutUndo.contains(run.fingerprint());
     }
 
     /**

@@ -76,7 +76,8 @@ public final class ModelBuilder {
         builder.check();
         FlowControls.requireSameInGroups(builder.rules.values());
         var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
-        var model = new Model(builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone);
+        var model = new Model(
+                builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone, Set.of());
         builder.lineage.refuseAmbiguity(model);
         return model;
     }

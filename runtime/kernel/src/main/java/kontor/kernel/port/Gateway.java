@@ -122,7 +122,9 @@ public interface Gateway {
         /**
          * Moves a run to the newest code, whatever the values of its recorded steps. A run that has stopped is retried.
          */
-        NEWEST;
+        NEWEST,
+        /** Cancels a run, and executes its compensations. */
+        UNDO;
 
         /** Returns the wire name. */
         public String word() {

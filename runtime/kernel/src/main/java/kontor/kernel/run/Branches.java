@@ -8,7 +8,6 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
-import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.spi.Code;
 
 /**
@@ -88,13 +87,11 @@ public final class Branches {
         return STOPPER + run;
     }
 
-    /** Whether a child run was cancelled by a run above it, and by no operator. */
-    public static boolean isStopped(RunRecord run) {
+    /** Whether a child run was cancelled by a run above it, and not by an operator. */
+    public static boolean isStopper(RunRecord run, OperationRecord cancellation) {
         return run.row() != null
-                && run.isCancelling()
-                && run.operations().stream()
-                        .filter(one -> one.operation() == Operation.CANCEL)
-                        .allMatch(one -> one.by() != null && one.by().startsWith(STOPPER));
+                && cancellation.by() != null
+                && cancellation.by().startsWith(STOPPER);
     }
 
     /** Returns the runs of the branches that have ended a run with these steps: its retry needs theirs. */

@@ -280,6 +280,11 @@ public final class KernelRun implements Run {
     }
 
     @Override
+    public boolean mayFind() {
+        return !steps.journal().continuesOtherThan(StepKind.FIND);
+    }
+
+    @Override
     public void readClock() {
         steps.readClock();
     }

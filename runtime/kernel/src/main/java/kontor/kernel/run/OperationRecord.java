@@ -1,5 +1,6 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import kontor.kernel.port.Gateway.Operation;
 import org.jspecify.annotations.Nullable;
@@ -10,5 +11,32 @@ import org.jspecify.annotations.Nullable;
  * @param operation the kind of operation
  * @param by the caller, null if unknown
  * @param at the time of the operation
+ * @param undo for a cancellation that compensates, how far it has got; otherwise null
  */
-public record OperationRecord(Operation operation, @Nullable String by, Instant at) {}
+public record OperationRecord(
+        Operation operation,
+        @Nullable String by,
+        Instant at,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Undoing undo) {
+    /** The progress of a cancellation that compensates. */
+    public enum Undoing {
+        /** The run has yet to stop. */
+        REQUESTED,
+        /** The run has stopped, and continues only to compensate. */
+        BEGUN
+    }
+
+    /** Records an operation. {@link Operation#UNDO} is stored as a cancellation, which earlier releases can read. */
+    public OperationRecord(Operation operation, @Nullable String by, Instant at) {
+        this(
+                operation == Operation.UNDO ? Operation.CANCEL : operation,
+                by,
+                at,
+                operation == Operation.UNDO ? Undoing.REQUESTED : null);
+    }
+
+    /** Returns the operation that the caller asked for. */
+    public Operation asked() {
+        return undo == null ? operation : Operation.UNDO;
+    }
+}

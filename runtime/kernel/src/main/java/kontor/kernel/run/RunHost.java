@@ -65,6 +65,11 @@ public interface RunHost {
     /** Returns if the run may continue; a run that was cancelled or lost its shard never gets past here. */
     void checkpoint(Progress progress);
 
+    /** Whether the run was cancelled during this attempt, and is to compensate once it has finished its current step. */
+    default boolean isStopping() {
+        return false;
+    }
+
     /** Returns when progress has its place in the shard's log. */
     void record(Progress progress);
 

@@ -47,6 +47,7 @@ final class RunJournal {
     private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
     private final StepMatch match;
+    private final WindDown windDown;
     private final int forced;
     private final boolean hasOwnCode;
     /** Null once it is known that the code fits. */
@@ -77,6 +78,7 @@ final class RunJournal {
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.host = host;
+        this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps());
         this.personal = new PersonalSteps(ticket, levels, host);
@@ -280,6 +282,9 @@ final class RunJournal {
         }
         if (before == null || before.outcome() == null) {
             endOfRecord();
+            if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
+                finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
+            }
             host.precedent().begins(step, kind, target, request, hash);
         }
         if (before == null) {

@@ -213,9 +213,13 @@ public record RunRecord(
 
     /** Returns a copy without its cancellations. */
     public RunRecord uncancelled() {
-        var others = operations.stream()
+        return withOperations(operations.stream()
                 .filter(one -> one.operation() != Operation.CANCEL)
-                .toList();
+                .toList());
+    }
+
+    /** Returns a copy with other operations. */
+    RunRecord withOperations(List<OperationRecord> others) {
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, others, release);
     }
 
@@ -281,7 +285,16 @@ public record RunRecord(
     public boolean isCancelling() {
         return !operations.isEmpty()
                 && !state.ended()
-                && operations.stream().anyMatch(one -> one.operation() == Operation.CANCEL);
+                && !pendingCancellations().isEmpty();
+    }
+
+    /** Returns the cancellations since the last one whose compensation has begun. */
+    List<OperationRecord> pendingCancellations() {
+        return operations.reversed().stream()
+                .takeWhile(one -> one.undo() != OperationRecord.Undoing.BEGUN)
+                .filter(one -> one.operation() == Operation.CANCEL)
+                .toList()
+                .reversed();
     }
 
     /** Whether the run has ended because its person was forgotten. That is no failure, of it or of its parent. */

@@ -174,6 +174,15 @@ public enum StepKind {
         return this == CALL || isOwnCode();
     }
 
+    /** Whether the step may change something beyond its own run. */
+    public boolean hasEffect() {
+        return repeated == Repeated.IF_REFUSED
+                || switch (this) {
+                    case WRITE, FORGET, EACH, ALL, FIRST, SEND, ASK -> true;
+                    default -> false;
+                };
+    }
+
     /** The name that is stored, hashed and shown. */
     public String word() {
         return word;

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
@@ -43,6 +44,29 @@ public final class Undo {
     public static StepRecord begun(int index, int open, Refused error, Instant at) {
         return new StepRecord(
                 index, StepKind.UNDOING.word(), "", "", Json.object().put("open", open), error, at, at, 1);
+    }
+
+    /** Whether a run with these steps is compensating. */
+    public static boolean isUnderWay(List<StepRecord> steps) {
+        return steps.stream().anyMatch(StepKind.UNDOING::is);
+    }
+
+    /** Returns the steps since a run last began at the top of its rule, without those that compensate. */
+    public static List<StepRecord> unreversed(List<StepRecord> steps) {
+        int from = steps.stream()
+                .filter(StepKind.UNDONE::is)
+                .mapToInt(Undo::next)
+                .max()
+                .orElse(0);
+        return steps.stream()
+                .filter(step -> step.index() >= from)
+                .takeWhile(step -> !StepKind.UNDOING.is(step))
+                .toList();
+    }
+
+    /** Returns the number of compensations that a run has registered and not finished. */
+    public static int pending(List<StepRecord> steps) {
+        return (int) unreversed(steps).stream().filter(StepKind.UNDO::is).count();
     }
 
     static int open(StepRecord begun) {

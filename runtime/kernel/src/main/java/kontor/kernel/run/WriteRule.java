@@ -13,6 +13,8 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.sdk.Retry;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Task;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 
@@ -46,6 +48,9 @@ public final class WriteRule {
         var command = HttpWrite.command(data);
         return switch (run.write(noun, data.get("id").asText(), command)) {
             case EntityAnswer.Done(var state, var version) -> {
+                if (noun.noun().type() == Task.class && state != null && setsState(command)) {
+                    announce(run, Values.row(state, Task.class));
+                }
                 var done = Json.object()
                         .put("status", status(command))
                         .put("id", data.get("id").asText());
@@ -56,6 +61,24 @@ public final class WriteRule {
             case EntityAnswer.Unavailable answer ->
                 throw new IllegalStateException("the host ends the attempt: " + answer);
         };
+    }
+
+    private static boolean setsState(EntityCommand command) {
+        return switch (command) {
+            case EntityCommand.Update update ->
+                update.changes().stream().anyMatch(change -> change.field().equals($.Task.state.name()));
+            case EntityCommand.IfVersion(var then, var _) -> setsState(then);
+            case EntityCommand.Create _, EntityCommand.Put _, EntityCommand.Delete _, EntityCommand.WithoutRules _ ->
+                false;
+        };
+    }
+
+    // The run that waits for a task would otherwise never hear that it was closed by an edit.
+    private static void announce(KernelRun run, Task task) {
+        if (task.state() != Task.State.OPEN) {
+            var outcome = task.state() == Task.State.EXPIRED || task.outcome() == null ? Task.EXPIRED : task.outcome();
+            run.send($.Task.completed, new Task.Completed(task.id(), outcome, task.reason()), null);
+        }
     }
 
     private static JsonNode forget(KernelRun run, NounModel noun, JsonNode data) {

@@ -92,7 +92,7 @@ final class Attempts {
             // It has sent a command on this shard, and given way to it.
             return;
         }
-        if (loaded.run.isCancelling()) {
+        if (loaded.run.isCancelling() && !completion.windsDown(loaded.run)) {
             completion.endCancelled(loaded, Moment.of(now), out);
             out.effect(new Effect.Abandon(run, token));
         } else {
@@ -106,7 +106,8 @@ final class Attempts {
             return;
         }
         saveProgress(loaded, progress, now, out);
-        if (loaded.run.isCancelling()) {
+        // The command will have its effect, so its undo must be reached.
+        if (loaded.run.isCancelling() && !(reason instanceof Suspension.Reply && completion.windsDown(loaded.run))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
         }
@@ -162,8 +163,9 @@ final class Attempts {
             return;
         }
         saveProgress(loaded, progress, now, out);
-        // The cancellation was acknowledged, so it holds even if the body has finished.
-        if (loaded.run.isCancelling()) {
+        // The cancellation was acknowledged, so it holds even if the body has finished. After an outage, it is unknown
+        // whether the step has.
+        if (loaded.run.isCancelling() && !(end instanceof End.Unreachable && completion.windsDown(loaded.run))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
         }

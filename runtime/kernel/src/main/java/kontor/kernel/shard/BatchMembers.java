@@ -27,6 +27,7 @@ final class BatchMembers {
     private final Runs runs;
     private final SuspendedRuns suspended;
     private final Operations operations;
+    private final UnusedBranches unused;
 
     BatchMembers(
             ShardContext context,
@@ -36,7 +37,9 @@ final class BatchMembers {
             Batches batches,
             Runs runs,
             SuspendedRuns suspended,
-            Operations operations) {
+            Operations operations,
+            UnusedBranches unused) {
+        this.unused = unused;
         this.context = context;
         this.outbox = outbox;
         this.passes = passes;
@@ -53,6 +56,7 @@ final class BatchMembers {
             case null -> false;
             case Follow follow -> read != null && follow(read, follow, now, out);
             case Inherit inherit -> inherit(read, inherit, now, out);
+            case Relay relay when UnusedBranches.concerns(relay) -> unused.loaded(read, relay, Moment.of(now), out);
             case Relay relay -> relayed(read, relay, now, out);
         };
     }

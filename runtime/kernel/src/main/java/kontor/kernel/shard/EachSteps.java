@@ -108,7 +108,7 @@ final class EachSteps {
     }
 
     /** Cancels a step: no more pages are handed out, and the pages under way are cancelled too. */
-    void cancel(String run, int step, @Nullable String by, Moment now, Out out) {
+    void cancel(String run, int step, @Nullable String by, boolean undo, Moment now, Out out) {
         var each = open.get(key(run, step));
         if (each == null) {
             return;
@@ -116,7 +116,7 @@ final class EachSteps {
         close(run, step, out);
         for (int page : each.state.inFlight()) {
             var shard = Ids.shard(EachPage.id(run, step, page), context.shards());
-            outbox.post(shard, new Envelope.PageCancelled(run, step, page, by), now, out);
+            outbox.post(shard, new Envelope.PageCancelled(run, step, page, by, undo), now, out);
         }
     }
 
@@ -234,6 +234,11 @@ final class EachSteps {
                         <= Limits.EACH_PARENT;
     }
 
+    /** Whether a run still waits at this step for rows or branches. */
+    boolean isOpen(String run, int step) {
+        return open.containsKey(key(run, step));
+    }
+
     void done(Envelope.PageDone done, Moment now, Out out) {
         var each = open.get(key(done.run(), done.step()));
         if (each == null || !each.state.inFlight().contains(done.page())) {
@@ -273,7 +278,7 @@ final class EachSteps {
     /** Ends a step before all its branches have, and cancels those under way. */
     void stop(String run, int step, Stop why, Moment now, Out out) {
         var each = Objects.requireNonNull(open.get(key(run, step)));
-        cancel(run, step, Branches.stopper(run), now, out);
+        cancel(run, step, Branches.stopper(run), false, now, out);
         end(each, new Done(Branches.stopped(summary(each.state), why)), now, out);
     }
 }

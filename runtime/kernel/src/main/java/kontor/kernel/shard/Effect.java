@@ -36,6 +36,9 @@ public sealed interface Effect {
     /** Tell a run that it is cancelled: it stops at its next step. */
     record RequestCancel(String run) implements Inside {}
 
+    /** Tell a run that it is cancelled and compensates: it finishes its step, and begins no other effect. */
+    record RequestStop(String run) implements Inside {}
+
     /** Forget a run's thread. */
     record Abandon(String run, long token) implements Inside {}
 

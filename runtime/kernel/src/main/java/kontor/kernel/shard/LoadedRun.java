@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
@@ -22,6 +23,8 @@ final class LoadedRun {
     long token;
     private final TreeSet<Integer> open = new TreeSet<>();
     private int last = -1;
+    private StepKind lastKind = StepKind.UNKNOWN;
+    private @Nullable StepRecord task;
     private boolean undos;
     private @Nullable StepRecord compensationMarker;
     private Set<String> handled = Set.of();
@@ -50,7 +53,11 @@ final class LoadedRun {
 
     /** Notes a recorded step. */
     void note(StepRecord step) {
-        last = Math.max(last, step.index());
+        if (step.index() >= last) {
+            last = step.index();
+            lastKind = StepKind.of(step);
+            task = AwaitedTask.after(task, step);
+        }
         if (step.outcome() == null) {
             open.add(step.index());
         } else {
@@ -94,6 +101,25 @@ final class LoadedRun {
     /** Whether a run that is cancelled without executing may have made a write that it has not recorded. */
     boolean isCutOff() {
         return token == 0 && start == Start.INTERRUPTED && !isOpen(last);
+    }
+
+    /** Whether a run that does not execute has a step that may have had its effect, and whose {@code undo} it has not reached. */
+    boolean mayOweUndo() {
+        return compensationMarker == null
+                && run.state() != RunState.BLOCKED
+                && !run.state().ended()
+                && (start == Start.INTERRUPTED
+                        || switch (lastKind) {
+                            case ASK -> true;
+                            case ALL, FIRST, BRANCH, EACH -> open.isEmpty();
+                            default -> false;
+                        });
+    }
+
+    /** The step that created the task for whose answer the run waits; null if there is none. */
+    @Nullable
+    StepRecord awaitedTask() {
+        return task;
     }
 
     /** Whether the run has registered compensations. */

@@ -54,7 +54,7 @@ final class OpenPages {
 
     /** Counts a run that has ended. Returns the report of its page if it was the last run, otherwise null. */
     @Nullable
-    Report ended(RunRecord run) {
+    Report ended(RunRecord run, boolean hasUndos) {
         var page = run.row() == null ? null : pages.get(run.message());
         if (page == null) {
             return null;
@@ -76,7 +76,11 @@ final class OpenPages {
         return new Report(
                 each.shard(),
                 each.branch()
-                        ? done.of(new Envelope.BranchEnd(run.id(), run.startedAt(), Branches.outcome(run)))
+                        ? done.of(new Envelope.BranchEnd(
+                                run.id(),
+                                run.startedAt(),
+                                Branches.outcome(run),
+                                hasUndos && run.state() == RunState.COMPLETED))
                         : done);
     }
 

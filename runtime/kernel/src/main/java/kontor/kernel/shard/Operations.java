@@ -84,15 +84,13 @@ final class Operations {
         if (waiting == null) {
             return false;
         }
-        var before = out.events().size();
         var first = waiting.remove();
         if (waiting.isEmpty()) {
             pending.remove(run);
         } else {
             reads.request(run, out);
         }
-        apply(active, first.operation(), first.waiter(), now, out);
-        return out.events().size() > before;
+        return apply(active, first.operation(), first.waiter(), now, out);
     }
 
     /** Reads a run again for the operations that wait for it, because something else has changed it. */
@@ -117,22 +115,24 @@ final class Operations {
         return applies;
     }
 
-    private void apply(ActiveRun read, OperationRecord operation, Object waiter, Instant now, Out out) {
+    private boolean apply(ActiveRun read, OperationRecord operation, Object waiter, Instant now, Out out) {
         var loaded = runs.find(read.run().id());
         var run = loaded == null ? read.run() : loaded.run;
-        if (!RunLifecycle.allows(run, read.steps(), operation.operation())) {
-            out.effect(Effect.Operated.refusal(waiter, refusal(run.state(), operation.operation())));
-            return;
+        if (!RunLifecycle.allows(run, read.steps(), operation.asked())) {
+            out.effect(Effect.Operated.refusal(waiter, refusal(run.state(), operation.asked())));
+            return false;
         }
         var active = new ActiveRun(run.operated(operation), read.message(), read.steps());
         if (Batches.follows(active) && operation.operation() != Operation.CANCEL) {
             out.effect(Effect.Operated.done(waiter, batches.relay(active, operation, now, out)));
-            return;
+            return !run.endedWithItsPerson();
         }
         carryOut(active, loaded, operation, new Moment(now, operation.at()), out);
-        var leavesBatch = operation.operation() == Operation.CANCEL && run.state() == RunState.REFUSED;
-        var state = leavesBatch ? RunState.CANCELLED : stateAfter(run, operation.operation(), loaded);
+        var state = operation.operation() == Operation.CANCEL
+                ? lastState(run, out)
+                : stateAfter(run, operation.operation());
         out.effect(Effect.Operated.done(waiter, state));
+        return true;
     }
 
     private void carryOut(
@@ -141,15 +141,21 @@ final class Operations {
             case RETRY -> retry(active, now, out);
             case WAKE -> suspended.endPause(active, now, out);
             case NEWEST -> moveToNewest(active, now, out);
-            case CANCEL -> cancel(active, loaded, operation, now, out);
+            case CANCEL, UNDO -> cancel(active, loaded, operation, now, out);
         }
     }
 
-    private RunState stateAfter(RunRecord run, Operation operation, @Nullable LoadedRun before) {
-        if (operation == Operation.CANCEL && before != null) {
-            // An executing run is cancelled at its next step.
-            return before.run.state();
+    // A cancelled run may still have to reach its next step, or to compensate.
+    private static RunState lastState(RunRecord run, Out out) {
+        for (var event : out.events().reversed()) {
+            if (event instanceof ShardEvent.Moved(var moved) && moved.id().equals(run.id())) {
+                return moved.state();
+            }
         }
+        return run.state();
+    }
+
+    private RunState stateAfter(RunRecord run, Operation operation) {
         var next = RunLifecycle.next(run.state(), Input.of(operation));
         if (next != RunState.RUNNING) {
             return next;
@@ -168,6 +174,8 @@ final class Operations {
             case NEWEST -> "a run that is running, completed or cancelled cannot be moved";
             case WAKE -> "only a sleeping or retrying run, or one that waits with a timeout, can be woken";
             case CANCEL -> "a run that has ended cannot be cancelled, unless it has failed";
+            case UNDO ->
+                "a run that has completed, has nothing left to undo or belongs to a batch cannot be cancelled with undo";
         };
         return new KontorException(Code.WRONG_RUN_STATE, "the run is " + state.word() + "; " + which);
     }

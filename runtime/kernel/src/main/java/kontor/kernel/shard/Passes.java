@@ -118,6 +118,7 @@ final class Passes {
         if (before != null && before.status() == Status.ADMITTED) {
             throttled = before.terms().throttled();
         }
+        throttled &= loaded.compensationMarker() == null && !run.isCancelling();
         var exclusive = rule == null
                 ? before != null && before.terms().exclusive()
                 : rule.flow().exclusive();

@@ -12,9 +12,10 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
-import kontor.kernel.run.Branches;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -125,7 +126,7 @@ final class RunCompletion {
     }
 
     private Input failOrRefuse(LoadedRun loaded, Refused error) {
-        if (Code.BRANCH_STOPPED.is(error.code())) {
+        if (Cancellations.isReason(error)) {
             return Input.CANCEL;
         }
         return Refusals.isAnswer(error.code(), answers(loaded)) ? Input.REFUSE : Input.FAIL;
@@ -145,11 +146,23 @@ final class RunCompletion {
                         + "); fix that and retry the run, which then continues the compensation");
     }
 
-    // The run is retried at once, with a new count of attempts. The marker tells that attempt to compensate.
+    // The marker tells the next attempt to compensate. It has a new count of attempts.
     private void beginCompensation(LoadedRun loaded, Refused error, Moment now, Out out) {
+        // A run that was cancelled earlier has withdrawn its task then.
+        if (loaded.run.state() != RunState.CANCELLED) {
+            withdrawTask(loaded, now, out);
+        }
         var marker = Undo.begun(loaded.nextStep(), loaded.firstOpen(), error, now.date());
         out.event(new ShardEvent.Stepped(loaded.run.id(), List.of(marker)));
-        runs.retry(loaded, loaded.run.starting(0, loaded.run.fingerprint()), error, now.date(), now.clock(), out);
+        runs.compensate(loaded, error, now.clock(), out);
+    }
+
+    private void withdrawTask(LoadedRun loaded, Moment now, Out out) {
+        var task = loaded.awaitedTask();
+        var message = task == null ? null : AwaitedTask.withdrawal(task, loaded.run, loaded.message, now.date());
+        if (message != null && context.model().answering(message.type()) != null) {
+            outbox.send(new RunHost.Outgoing(message, false, null), now.clock(), out);
+        }
     }
 
     // --- ending
@@ -168,7 +181,7 @@ final class RunCompletion {
             outbox.post(replyTo.shard(), new Envelope.Reply(replyTo.run(), replyTo.step(), answer), now, out);
         }
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
-        reportToPage(loaded.run, now, out);
+        reportToPage(loaded, now, out);
         ticks.ended(loaded.run, now, out);
     }
 
@@ -184,8 +197,8 @@ final class RunCompletion {
         return error != null ? error : new Done(value == null ? Json.of(null) : value);
     }
 
-    private void reportToPage(RunRecord run, Moment now, Out out) {
-        var finished = pages.ended(run);
+    private void reportToPage(LoadedRun loaded, Moment now, Out out) {
+        var finished = pages.ended(loaded.run, loaded.hasUndos());
         if (finished != null) {
             outbox.post(finished.shard(), finished.done(), now, out);
         }
@@ -195,48 +208,56 @@ final class RunCompletion {
 
     /** Cancels a run in memory: at its next step, or now if it only waits for its turn. */
     void cancel(LoadedRun loaded, OperationRecord operation, Moment now, Out out) {
+        var id = loaded.run.id();
         loaded.run = loaded.run.operated(operation);
-        if (loaded.token > 0) {
+        if (Cancellations.wantUndo(loaded.run) && loaded.compensationMarker() != null) {
+            runs.moved(loaded, Cancellations.begun(loaded.run), null, out);
+        } else if (loaded.token > 0) {
             out.event(new ShardEvent.Moved(loaded.run));
-            out.effect(new Effect.RequestCancel(loaded.run.id()));
+            out.effect(windsDown(loaded.run) ? new Effect.RequestStop(id) : new Effect.RequestCancel(id));
+        } else if (windsDown(loaded.run) && loaded.mayOweUndo()) {
+            runs.moved(loaded, loaded.run, null, out);
         } else {
             endCancelled(loaded, now, out);
         }
     }
 
+    /** Whether a cancelled run finishes the step that it is at, because an {@code undo} may follow it. */
+    boolean windsDown(RunRecord run) {
+        return Cancellations.wantUndo(run) && context.model().mayUndo(run);
+    }
+
     void endCancelled(LoadedRun loaded, Moment now, Out out) {
-        if (!compensatesIfStopped(loaded, now, out)) {
+        if (!compensatesIfWanted(loaded, now, out)) {
+            withdrawTask(loaded, now, out);
             end(loaded, Input.CANCEL, null, null, now, out);
         }
     }
 
-    /**
-     * Lets a branch that its parent has stopped begin or finish its compensation, and returns whether it has one. No
-     * operator has decided to leave its effects.
-     */
-    private boolean compensatesIfStopped(LoadedRun loaded, Moment now, Out out) {
-        if (!loaded.hasUndos() || !Branches.isStopped(loaded.run)) {
+    /** Lets a cancelled run begin or finish its compensation if that is wanted, and returns whether it has one. */
+    boolean compensatesIfWanted(LoadedRun loaded, Moment now, Out out) {
+        if (!loaded.hasUndos() || !Cancellations.wantUndo(loaded.run)) {
             return false;
         }
-        loaded.run = loaded.run.uncancelled();
+        var reason = Cancellations.reason(loaded.run);
+        loaded.run = Cancellations.begun(loaded.run);
         var marker = loaded.compensationMarker();
         if (marker == null) {
-            beginCompensation(loaded, Branches.NOT_NEEDED, now, out);
+            beginCompensation(loaded, reason, now, out);
         } else {
-            runs.retry(
-                    loaded,
-                    loaded.run.starting(0, loaded.run.fingerprint()),
-                    Undo.error(marker),
-                    now.date(),
-                    now.clock(),
-                    out);
+            runs.compensate(loaded, Undo.error(marker), now.clock(), out);
         }
         return true;
     }
 
-    /** Cancels a failed run, so that it needs no more attention. Its error stays readable. */
+    /** Cancels a run that has ended, so that it needs no more attention. Its error stays readable. */
     void dismiss(ActiveRun active, Moment now, Out out) {
         var run = active.run();
+        var loaded = new LoadedRun(run, active.message(), active.steps(), LoadedRun.Start.RETRY);
+        if (compensatesIfWanted(loaded, now, out)) {
+            return;
+        }
+        withdrawTask(loaded, now, out);
         batches.dismissed(active, now.clock(), out);
         var dismissed = run.ended(RunState.CANCELLED, now.date(), run.error(), run.result());
         reads.changed(run.id());
@@ -245,7 +266,8 @@ final class RunCompletion {
 
     /** Cancels the runs of a page that have not ended. A run that is not in memory is cancelled when it is read. */
     void cancelPage(Envelope.PageCancelled cancelled, Moment now, Out out) {
-        var operation = new OperationRecord(Operation.CANCEL, cancelled.by(), now.date());
+        var operation =
+                new OperationRecord(cancelled.undo() ? Operation.UNDO : Operation.CANCEL, cancelled.by(), now.date());
         for (var run : pages.runs(cancelled)) {
             var loaded = runs.find(run);
             if (loaded != null) {

@@ -9,6 +9,7 @@ import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Undo;
 
 /**
  * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
@@ -16,6 +17,7 @@ import kontor.kernel.run.StepRecord;
  *
  * <p>One decision can take two transitions: a run that becomes {@code RUNNING} may wait at a gate, or be blocked, at once. Two cells
  * have a further condition: {@code WAKE} needs a wait with a timeout, and {@code CANCEL} stops an executing run at its next step.
+ * A run that is cancelled and compensates is {@code RUNNING} until it has, even if it had ended before.
  */
 public final class RunLifecycle {
     private static final Map<Input, Map<RunState, RunState>> NEXT = parse("""
@@ -43,7 +45,7 @@ public final class RunLifecycle {
         SLEEP,
         /** The run waits for a message, a command's answer, its rows or branches, or a permit. */
         WAIT,
-        /** An attempt has failed, and another one follows: a retry, or the compensation. */
+        /** An attempt has failed, and a retry follows. */
         BACK_OFF,
         /** No code fits the run. */
         BLOCK,
@@ -71,7 +73,7 @@ public final class RunLifecycle {
                 case RETRY -> RETRY;
                 case NEWEST -> NEWEST;
                 case WAKE -> WAKE;
-                case CANCEL -> CANCEL;
+                case CANCEL, UNDO -> CANCEL;
             };
         }
     }
@@ -83,8 +85,14 @@ public final class RunLifecycle {
         return row(input).containsKey(state);
     }
 
-    /** Whether a manual operation applies to a run. Its steps only matter for cancelling a refused member of a batch. */
+    /** Whether a manual operation applies to a run. Its steps only matter for batches and for compensating. */
     static boolean allows(RunRecord run, List<StepRecord> steps, Operation operation) {
+        if (operation == Operation.UNDO) {
+            // The effects of a batch belong to all its messages.
+            return !BatchSteps.isInBatch(steps)
+                    && (allows(run.state(), Input.CANCEL)
+                            || (run.state() == RunState.CANCELLED && Undo.pending(steps) > 0));
+        }
         // Only a timeout gives a woken wait an outcome to continue with.
         var lacksTimeout = operation == Operation.WAKE && run.state() == RunState.WAITING && run.wakeAt() == null;
         // A batch may be refused for one of its messages, which must then be taken out.
@@ -95,10 +103,11 @@ public final class RunLifecycle {
         return leavesBatch || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
     }
 
-    /** Returns the manual operations that a shard accepts for a run. */
+    /** Returns the manual operations that a shard accepts for a run; {@code UNDO} only if it has a compensation. */
     public static List<Operation> allowed(RunRecord run, List<StepRecord> steps) {
         return Stream.of(Operation.values())
                 .filter(operation -> allows(run, steps, operation))
+                .filter(operation -> operation != Operation.UNDO || Undo.pending(steps) > 0)
                 .toList();
     }
 

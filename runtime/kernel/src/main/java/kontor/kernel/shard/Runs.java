@@ -197,6 +197,27 @@ final class Runs {
         }
     }
 
+    /**
+     * Starts the attempt that compensates, as soon as the run's steps have been read. A run in memory keeps its turn and its permits
+     * meanwhile, so no other run of its subject sees the effects that it is about to reverse.
+     */
+    void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
+        var id = loaded.run.id();
+        moved(loaded, loaded.run.starting(1, loaded.run.fingerprint()).withError(error), null, out);
+        blocked.remove(id);
+        var pass = table.of(id);
+        if (isLoaded(id)) {
+            unload(loaded);
+            if (turns.has(key(loaded.run), id)) {
+                turns.keep(id);
+            }
+        } else if (pass != null && pass.status() != Status.EXECUTING) {
+            // It may be queued at a throttle.
+            passes.left(loaded.run, Status.RETRYING, now, out);
+        }
+        reads.request(id, out);
+    }
+
     /** Blocks a run that no code can continue. */
     void block(LoadedRun loaded, Refused error, Instant now, Out out) {
         moved(

@@ -51,6 +51,7 @@ public final class ShardMachine {
     private final Ticks ticks;
     private final RunCompletion completion;
     private final Attempts attempts;
+    private final UnusedBranches unused;
     private final SuspendedRuns suspended;
     private final Operations operations;
     private final BatchMembers members;
@@ -103,9 +104,10 @@ public final class ShardMachine {
         ticks = new Ticks(context, inbox, snapshot);
         completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks);
         attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion);
-        suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion);
+        unused = new UnusedBranches(context, outbox, notices, completion);
+        suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion, unused);
         operations = new Operations(context, reads, batches, runs, completion, suspended);
-        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations);
+        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations, unused);
     }
 
     /**
@@ -327,6 +329,7 @@ public final class ShardMachine {
             case Envelope.Reply(var run, var step, var outcome) ->
                 attempts.replied(run, step, outcome, now.date(), out);
             case Envelope.Flow(var signal) -> signal(signal, now.clock(), out);
+            case Envelope.PageDone done when !each.isOpen(done.run(), done.step()) -> unused.late(done, now, out);
             case Envelope.PageDone done -> each.done(done, now, out);
             case Envelope.PageCancelled page -> completion.cancelPage(page, now, out);
         }

@@ -8,9 +8,11 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.Undo;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.RunLifecycle.Input;
@@ -26,6 +28,7 @@ final class SuspendedRuns {
     private final EachSteps each;
     private final Runs runs;
     private final RunCompletion completion;
+    private final UnusedBranches unused;
 
     SuspendedRuns(
             ShardContext context,
@@ -35,7 +38,9 @@ final class SuspendedRuns {
             Batches batches,
             EachSteps each,
             Runs runs,
-            RunCompletion completion) {
+            RunCompletion completion,
+            UnusedBranches unused) {
+        this.unused = unused;
         this.context = context;
         this.reads = reads;
         this.table = table;
@@ -49,7 +54,7 @@ final class SuspendedRuns {
     /** Recovers a run after a crash. */
     void recover(ActiveRun active, Instant now, Out out) {
         var run = active.run();
-        if (run.isCancelling()) {
+        if (run.isCancelling() && !finishesItsStep(active)) {
             cancel(active, Moment.of(now), out);
             return;
         }
@@ -111,7 +116,7 @@ final class SuspendedRuns {
         if (runs.isLoaded(run.id())) {
             return;
         }
-        if (run.isCancelling()) {
+        if (run.isCancelling() && !finishesItsStep(active)) {
             cancel(active, Moment.of(now), out);
             return;
         }
@@ -119,8 +124,10 @@ final class SuspendedRuns {
             return;
         }
         if (run.state() == RunState.RUNNING) {
-            // The answer is already recorded, so no later step can have been attempted.
-            resume(active, starting(run, run.attempts()), Start.FIRST, now, out);
+            // The answer is already recorded, so no later step can have been attempted, unless a compensation is
+            // continued.
+            var start = Undo.isUnderWay(active.steps()) ? Start.RETRY : Start.FIRST;
+            resume(active, starting(run, run.attempts()), start, now, out);
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
                 Runs.timer(run, out);
@@ -213,17 +220,53 @@ final class SuspendedRuns {
         resume(new ActiveRun(run, active.message(), steps), woken, Start.FIRST, now.clock(), out);
     }
 
+    /** Whether a cancelled run continues up to the {@code undo} of a step that may have had its effect. */
+    private boolean finishesItsStep(ActiveRun active) {
+        return completion.windsDown(active.run()) && toEnd(active).mayOweUndo();
+    }
+
+    private LoadedRun toEnd(ActiveRun active) {
+        var pass = table.of(active.run().id());
+        boolean isAtGate = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED);
+        var start = isAtGate
+                ? Start.valueOf(pass.terms().start())
+                : active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY;
+        return new LoadedRun(active.run(), active.message(), active.steps(), start);
+    }
+
+    private void windDown(ActiveRun active, Moment now, Out out) {
+        var run = active.run();
+        var pass = table.of(run.id());
+        if (pass != null && pass.status() == Status.QUEUED && pass.terms().throttled()) {
+            // It queues again, for its other gates only.
+            passes.left(run, Status.RETRYING, now.clock(), out);
+            resume(active, starting(run, run.attempts()), Start.valueOf(pass.terms().start()), now.clock(), out);
+        } else if (run.state() == RunState.RETRYING) {
+            retry(active, run.attempts() + 1, now.clock(), out);
+        } else {
+            reads.changed(run.id());
+            out.event(new ShardEvent.Moved(run));
+            reads.request(run.id(), out);
+        }
+    }
+
     /** Cancels a run that is not in memory, together with its waits and pages. */
     void cancel(ActiveRun active, Moment now, Out out) {
         var run = active.run();
+        if (finishesItsStep(active)) {
+            windDown(active, now, out);
+            return;
+        }
+        boolean undoes = Cancellations.wantUndo(run);
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
                 Runs.endWaits(run.id(), WaitKey.of(step), out);
-                each.cancel(run.id(), step.index(), run.cancelledBy(), now, out);
+                if (undoes && context.model().mayUndo(run) && each.hasBranches(run.id(), step.index())) {
+                    unused.abandoned(active, step.index(), now, out);
+                }
+                each.cancel(run.id(), step.index(), run.cancelledBy(), undoes, now, out);
             }
         }
-        var start = run.wasInterrupted() ? LoadedRun.Start.INTERRUPTED : LoadedRun.Start.RETRY;
-        var ending = new LoadedRun(run, active.message(), active.steps(), start);
-        completion.endCancelled(ending, now, out);
+        completion.endCancelled(toEnd(active), now, out);
     }
 }

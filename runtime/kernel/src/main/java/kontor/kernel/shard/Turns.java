@@ -27,6 +27,12 @@ final class Turns {
         suspended.add(run);
     }
 
+    /** Whether a run has the turn, or a place in its queue. */
+    boolean has(String key, String run) {
+        var queue = queues.get(key);
+        return queue != null && queue.contains(run);
+    }
+
     /** Whether a run has left memory but kept its turn or place. */
     boolean isKept(String run) {
         return suspended.contains(run);

@@ -48,7 +48,6 @@ class CompensationTest {
 
     private void fails(End end) {
         harness.ends(run, end);
-        assertThat(harness.state(run)).isEqualTo(RunState.RETRYING);
         harness.wakes(run);
         assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
     }
@@ -68,7 +67,7 @@ class CompensationTest {
         assertThat(mark.request())
                 .as("the ask is not answered")
                 .isEqualTo(Json.object().put("open", 0));
-        assertThat(harness.record(run).wakeAt()).isEqualTo(harness.now);
+        assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
 
         harness.wakes(run);
         assertThat(harness.record(run).attempts()).isEqualTo(1);

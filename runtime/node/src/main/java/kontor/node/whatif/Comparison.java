@@ -163,7 +163,7 @@ final class Comparison implements Copy.Script {
         if (twin != null) {
             twin.run().operations().stream()
                     .filter(one -> !one.at().isBefore(since))
-                    .forEach(one -> actions.add(new Action(one.at(), run.id(), one.operation())));
+                    .forEach(one -> actions.add(new Action(one.at(), run.id(), one.asked())));
         }
         return trace;
     }

@@ -216,7 +216,8 @@ final class History implements AutoCloseable {
                 .toList();
         if (!runs.isEmpty()) {
             var run = Draw.among(random, runs).id();
-            var operation = Draw.oneOf(random, Operation.RETRY, Operation.CANCEL, Operation.WAKE);
+            var drawn = Draw.oneOf(random, Operation.RETRY, Operation.CANCEL, Operation.WAKE);
+            var operation = drawn == Operation.CANCEL && run.hashCode() % 2 == 0 ? Operation.UNDO : drawn;
             note(operation + " " + run);
             site.node().operate(run, operation);
         }

@@ -190,5 +190,13 @@ final class RunVerdict {
         if (!wasAsked && !(work.endedWith(Code.SUPERSEDED_IN_VAIN) && outcomes.isForgotten(work))) {
             found.accept(A_RUN_SAYS_WHY_NOT.broken(work + " was cancelled by nobody"));
         }
+        if (work.endedWith(Code.CANCELLED_WITH_UNDO) && !work.job().tag().isEmpty()) {
+            outcomes.scriptsOf(work.rule()).stream()
+                    .flatMap(script -> script.steps().stream())
+                    .filter(step -> step.kind() == Step.Kind.RESERVE)
+                    .filter(step -> outcomes.times(work, step.label()) != outcomes.timesUndone(work, step.label()))
+                    .forEach(step -> found.accept(
+                            EFFECTS_HAPPEN_ONCE.broken(work + " was undone, but still has " + step.label())));
+        }
     }
 }

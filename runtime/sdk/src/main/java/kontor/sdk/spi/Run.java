@@ -89,6 +89,14 @@ public interface Run {
     /** Sets {@link #now()} to the present, as a recorded step. */
     default void readClock() {}
 
+    /**
+     * Whether the next step may be a {@code find} that an earlier release of Kontor did not take. It may not in a run that such a release
+     * has executed past this point.
+     */
+    default boolean mayFind() {
+        return true;
+    }
+
     <P> Optional<P> next(
             Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout);
 

@@ -89,6 +89,25 @@ public interface EndedRunContract extends StoreUnderTest {
     }
 
     @Test
+    default void aCompletedOrCancelledRunContinuesInOrderToCompensate() {
+        var run = started(message("m-1", "x", 1), step(0, 1));
+        long sequence = 2;
+        for (var state : List.of(RunState.COMPLETED, RunState.CANCELLED)) {
+            record(1, sequence++, new ShardEvent.Moved(run.ended(state, at(3), null, null)));
+
+            record(1, sequence++, new ShardEvent.Stepped("r-1", List.of(step(1, 4))), new ShardEvent.Moved(run));
+
+            assertThat(steps()).containsExactly(step(0, 1), step(1, 4));
+            assertThat(got(store().runs(RunState.RUNNING, null, 9, null)).items())
+                    .containsExactly(run);
+            assertThat(got(store().runs(state, null, 9, null)).items()).isEmpty();
+            assertThat(got(store().shard(1, at(5))).active())
+                    .map(one -> one.run())
+                    .containsExactly(run);
+        }
+    }
+
+    @Test
     default void aStepOfACancelledRunStillGetsItsAnswer() {
         var run = started(message("m-1", "x", 1), step(0, 1), openStep(1, 2));
         var answer = new Outcome.Done(letter(1));

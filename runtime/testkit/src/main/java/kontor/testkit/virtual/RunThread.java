@@ -33,6 +33,7 @@ final class RunThread {
     final Outside outside;
     final Map<Integer, Outcome> replies = new HashMap<>();
     boolean cancelled;
+    boolean stopping;
     /** The step whose reply it waits for, -1 when it waits for none. */
     int awaited = -1;
     /** Incremented with each request, so that a late answer can be recognised. */

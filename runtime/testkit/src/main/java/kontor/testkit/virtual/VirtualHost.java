@@ -94,6 +94,11 @@ final class VirtualHost implements RunHost {
     }
 
     @Override
+    public boolean isStopping() {
+        return thread.stopping;
+    }
+
+    @Override
     public void record(Progress progress) {
         thread.ask(new Request.Record(progress));
     }

@@ -98,6 +98,13 @@ final class VirtualRuns {
         }
     }
 
+    void stop(String run) {
+        var thread = threads.get(run);
+        if (thread != null) {
+            thread.stopping = true;
+        }
+    }
+
     void cancel(String run) {
         var thread = threads.get(run);
         if (thread != null) {

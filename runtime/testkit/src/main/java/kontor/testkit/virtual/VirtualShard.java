@@ -392,6 +392,7 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.Recorded(var run, var token) -> runs.recorded(run, token);
             case Effect.Replied(var run, var step, var outcome) -> runs.replied(run, step, outcome);
             case Effect.RequestCancel(var run) -> runs.cancel(run);
+            case Effect.RequestStop(var run) -> runs.stop(run);
             case Effect.Abandon(var run, var token) -> runs.abandon(run, token);
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted(var waiter, var results) -> ((Submission) waiter).answer(results.getFirst());

@@ -94,7 +94,12 @@ final class DecisionPage {
                 about(task) + "<p>The answer was: " + strong(String.valueOf(task.outcome())) + "</p>");
     }
 
-    static Reply expired() {
+    /** Only a task that was withdrawn has a reason for its expiry. That reason is not for the reader. */
+    static Reply expired(@Nullable Task task) {
+        if (task != null && task.state() == Task.State.EXPIRED && task.reason() != null) {
+            return page(
+                    410, "This request has been withdrawn", about(task) + "<p>Your answer is no longer needed.</p>");
+        }
         return page(
                 410,
                 "This link has expired",

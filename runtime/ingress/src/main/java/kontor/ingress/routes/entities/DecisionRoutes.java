@@ -75,7 +75,7 @@ public final class DecisionRoutes {
             return DecisionPage.invalid();
         }
         if (task.state() == Task.State.EXPIRED || !context.clock().instant().isBefore(end(task, signed))) {
-            return DecisionPage.expired();
+            return DecisionPage.expired(task);
         }
         return task.state() == Task.State.OPEN ? then.apply(task) : DecisionPage.answeredBefore(statusIfAnswered, task);
     }
@@ -113,7 +113,7 @@ public final class DecisionRoutes {
     private Reply overtaken(String id) {
         var task = task(id);
         if (task == null || task.state() == Task.State.EXPIRED) {
-            return DecisionPage.expired();
+            return DecisionPage.expired(task);
         }
         return task.state() == Task.State.OPEN
                 ? DecisionPage.question(409, task, "The question has changed. Please answer again.")

@@ -18,9 +18,12 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Undo;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.RunLifecycle;
 import kontor.kernel.text.TimeText;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /** Shows runs and their steps to one caller, without the business data that it may not read. */
 final class RunViews {
     static final String HIDDEN = "The permission without which the data is hidden";
+
+    private static final int MAX_EFFECTS = 20;
 
     private final RoleFilter filter;
 
@@ -66,6 +71,10 @@ final class RunViews {
             @Nullable String stays,
             @Schema(with = Schema.ANY_OBJECTS) List<Move> moves,
             @Nullable String trace,
+
+            @Schema("The effects that a cancelled run has left, if there are any") @Omitted @Nullable
+            InEffect inEffect,
+
             @Omitted @Nullable Each each,
             @Omitted RunBranches.@Nullable Progress branches,
             @Omitted FlowViews.@Nullable QueuedAt queuedAt) {}
@@ -82,6 +91,18 @@ final class RunViews {
             @Nullable String endedAt,
             int attempts,
             @Schema(HIDDEN) @Omitted @Nullable String hidden) {}
+
+    @Schema(name = "InEffect")
+    record InEffect(
+            @Schema("The number of steps that have or may have had an effect")
+            int count,
+
+            @Schema("The first of them") List<Effect> steps,
+
+            @Schema("The number of compensations that were not executed")
+            int undos) {}
+
+    record Effect(int index, String kind, String target) {}
 
     record Move(@Nullable String from, String to, Instant at) {}
 
@@ -110,19 +131,39 @@ final class RunViews {
                         .map(step -> step(step, filter.missing(run, step)))
                         .toList(),
                 run.operations().stream()
-                        .map(one -> OperationView.of(one.operation().word(), one.by(), one.at()))
+                        .map(one -> OperationView.of(one.asked().word(), one.by(), one.at()))
                         .toList(),
                 reads ? run.release().stays() : null,
                 run.release().moves().stream()
                         .map(move -> new Move(release(move.from()), move.to(), move.at()))
                         .toList(),
                 message == null ? null : TraceContext.idOf(message),
+                run.state() == RunState.CANCELLED && !isCompensated(run) ? inEffect(found) : null,
                 waits.each(),
                 waits.branches(),
                 reads || waits.queuedAt() == null
                         ? waits.queuedAt()
                         : waits.queuedAt().withoutKey());
         return run(run, found.steps(), details);
+    }
+
+    private static boolean isCompensated(RunRecord run) {
+        return run.error() != null && Cancellations.isReason(run.error());
+    }
+
+    /** Returns what stays in effect if a run ends without compensating; null if nothing does. */
+    @Nullable
+    InEffect inEffect(RunWithSteps found) {
+        var effects = Undo.unreversed(found.steps()).stream()
+                .filter(step -> StepKind.of(step).hasEffect() && !(step.outcome() instanceof Outcome.Refused))
+                .toList();
+        var first = effects.stream()
+                .limit(MAX_EFFECTS)
+                .map(step -> step(step, filter.missing(found.run(), step)))
+                .map(step -> new Effect(step.index(), step.kind(), step.target()))
+                .toList();
+        int undos = Undo.pending(found.steps());
+        return effects.isEmpty() && undos == 0 ? null : new InEffect(effects.size(), first, undos);
     }
 
     private Run run(RunRecord run, List<StepRecord> steps, @Nullable Details details) {

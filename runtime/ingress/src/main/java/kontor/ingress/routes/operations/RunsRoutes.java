@@ -2,7 +2,9 @@ package kontor.ingress.routes.operations;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
@@ -52,6 +54,14 @@ public final class RunsRoutes {
     @Schema(name = "RunState", required = true)
     record Operated(String id, RunState state) {}
 
+    @Schema(name = "CancelledRun")
+    record Cancelled(
+            String id,
+            RunState state,
+
+            @Schema("The effects that a cancellation without undo leaves, if there are any") @Omitted
+            RunViews.@Nullable InEffect inEffect) {}
+
     public RunsRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
         this.replies = replies;
@@ -75,39 +85,64 @@ public final class RunsRoutes {
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/{id}", "A run with every step", RunViews.Run.class, this::one)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
-                operation("retry", "Retries a failed run", Operation.RETRY),
-                operation("cancel", "Cancels a run at its next step, or dismisses a failed one", Operation.CANCEL),
-                operation("wake", "Ends a run's sleep, or its wait with a timeout, now", Operation.WAKE));
+                operation("retry", "Retries a failed run", Operated.class, this::retry, "retry:newest"),
+                operation(
+                        "cancel",
+                        "Cancels a run at its next step, or dismisses a failed one",
+                        Cancelled.class,
+                        this::cancel,
+                        "cancel:undo"),
+                operation("wake", "Ends a run's sleep, or its wait with a timeout, now", Operated.class, this::wake));
     }
 
-    private Route operation(String word, String summary, Operation operation) {
+    private Route operation(
+            String word,
+            String summary,
+            Class<? extends Record> reply,
+            Function<Call, Record> action,
+            String... options) {
+        var parameters =
+                Stream.concat(Stream.of("Idempotency-Key"), Stream.of(options)).toList();
         return Route.of(
                         "POST",
                         "/runs/{id}/" + word,
-                        new Route.Doc(
-                                summary,
-                                operation == Operation.RETRY
-                                        ? List.of("Idempotency-Key", "retry:newest")
-                                        : List.of("Idempotency-Key"),
-                                null,
-                                200,
-                                Operated.class),
-                        call -> replies.once(call, one -> operate(one, operation)))
+                        new Route.Doc(summary, parameters, null, 200, reply),
+                        call -> replies.once(call, one -> Reply.json(200, action.apply(permitted(one)))))
                 .needs(RequiredAccess.OPERATE_SOME_BUSINESS);
     }
 
-    private Reply operate(Call call, Operation operation) {
-        var id = call.variable("id");
+    private Call permitted(Call call) {
         if (!call.rights().hasAll(Permission.Operation.OPERATE)) {
-            new RoleFilter(context, call).requireOperating(requireRun(id).run().rule());
+            new RoleFilter(context, call)
+                    .requireOperating(requireRun(call.variable("id")).run().rule());
         }
-        var newest = call.query().choice("newest", Flag.class) == Flag.TRUE;
-        var asked = newest ? Operation.NEWEST : operation;
-        if (operation == Operation.RETRY) {
-            branches.retry(id, asked, call.by());
-        }
-        var state = Futures.await(context.gateway().operate(id, asked, call.by()));
-        return Reply.json(200, new Operated(id, state));
+        return call;
+    }
+
+    private Operated operate(Call call, Operation operation) {
+        var id = call.variable("id");
+        return new Operated(id, Futures.await(context.gateway().operate(id, operation, call.by())));
+    }
+
+    private Operated retry(Call call) {
+        var asked = call.query().choice("newest", Flag.class) == Flag.TRUE ? Operation.NEWEST : Operation.RETRY;
+        branches.retry(call.variable("id"), asked, call.by());
+        return operate(call, asked);
+    }
+
+    private Operated wake(Call call) {
+        return operate(call, Operation.WAKE);
+    }
+
+    private Cancelled cancel(Call call) {
+        boolean undoes = call.query().choice("undo", Flag.class) == Flag.TRUE;
+        var done = operate(call, undoes ? Operation.UNDO : Operation.CANCEL);
+        var left = undoes
+                ? null
+                : Futures.await(context.store().run(done.id()))
+                        .map(new RunViews(new RoleFilter(context, call))::inEffect)
+                        .orElse(null);
+        return new Cancelled(done.id(), done.state(), left);
     }
 
     private Reply list(Call call) {

@@ -1,0 +1,56 @@
+package kontor.kernel.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.run.OperationRecord.Undoing;
+import kontor.sdk.spi.Code;
+
+/**
+ * Decides whether a cancelled run compensates. It does if the last operator who cancelled it asked for that, or if no operator did and
+ * its parent has stopped it. Internal to the runtime.
+ */
+public final class Cancellations {
+    private static final Refused UNDONE =
+            new Refused(Code.CANCELLED_WITH_UNDO, "the run was cancelled with undo, which executes its compensations");
+
+    private Cancellations() {}
+
+    private static List<OperationRecord> ofOperators(RunRecord run) {
+        return run.pendingCancellations().stream()
+                .filter(one -> !Branches.isStopper(run, one))
+                .toList();
+    }
+
+    /** Whether a run has a cancellation that has yet to take effect, and that compensates. */
+    public static boolean wantUndo(RunRecord run) {
+        if (run.operations().isEmpty() || run.pendingCancellations().isEmpty()) {
+            return false;
+        }
+        var operators = ofOperators(run);
+        return operators.isEmpty() || operators.getLast().undo() != null;
+    }
+
+    /** Returns the error with which such a run compensates. */
+    public static Refused reason(RunRecord run) {
+        return ofOperators(run).isEmpty() ? Branches.NOT_NEEDED : UNDONE;
+    }
+
+    /** Whether a run ends as cancelled once it has compensated for this error. */
+    public static boolean isReason(Refused error) {
+        return Code.BRANCH_STOPPED.is(error.code()) || Code.CANCELLED_WITH_UNDO.is(error.code());
+    }
+
+    /** Returns the run as it compensates. The operators' cancellations stay for the audit trail. */
+    public static RunRecord begun(RunRecord run) {
+        var kept = new ArrayList<>(run.operations());
+        kept.removeIf(one -> Branches.isStopper(run, one));
+        var operators = ofOperators(run);
+        if (!operators.isEmpty()) {
+            var last = operators.getLast();
+            kept.set(
+                    kept.lastIndexOf(last), new OperationRecord(last.operation(), last.by(), last.at(), Undoing.BEGUN));
+        }
+        return run.withOperations(kept);
+    }
+}
