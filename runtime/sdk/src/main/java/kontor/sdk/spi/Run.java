@@ -42,6 +42,9 @@ public interface Run {
     /** The run of the current thread, bound while a rule's body executes. */
     ScopedValue<Run> CURRENT = ScopedValue.newInstance();
 
+    /** The member of a {@linkplain #call call's} request that its connector gets, but that is neither recorded nor compared. */
+    String HINT = "kontor:hint";
+
     /** Returns the run of the current thread. Refused (KON-1101) outside a rule's body, (KON-2511) inside a step's. */
     static Run current() {
         if (!CURRENT.isBound()) {
