@@ -7,11 +7,11 @@ import kontor.kernel.access.KeyRing;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.message.Wire;
 import kontor.node.config.NodeConfig;
-import kontor.node.internal.Journals;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.Journals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,43 +1,26 @@
 package kontor.node.internal;
 
-import static kontor.kernel.port.Futures.await;
-
-import java.util.List;
-import java.util.UUID;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
-import kontor.store.journal.PlainJournal.Entry;
-import kontor.store.journal.PlainJournal.Packed;
 
-/** Writes the node's own documents (keys, releases, secrets) to a store's journal. */
+/**
+ * Writes documents to a store's journal.
+ *
+ * @deprecated The node uses {@link kontor.store.spi.Journals}.
+ */
+@Deprecated
+@SuppressWarnings("InlineMeSuggester") // The replacement is internal.
 public final class Journals {
-    /** The id of Pekko's serializer of byte arrays. */
-    private static final int BYTE_ARRAY_SERIALIZER = 4;
-
     private Journals() {}
 
-    /** Appends an entry and waits for it. Refused with KON-3009 if the sequence number is taken. */
     public static void append(PlainJournal journal, String name, long sequence, byte[] bytes) {
-        var entry = new Entry(name, sequence, 0, UUID.randomUUID().toString(), "", packed(bytes), null);
-        await(journal.append(List.of(entry)));
+        kontor.store.spi.Journals.append(journal, name, sequence, bytes);
     }
 
-    /** Like {@link #append}, but returns false if the sequence number is taken. */
     public static boolean tryAppend(PlainJournal journal, String name, long sequence, byte[] bytes) {
-        try {
-            append(journal, name, sequence, bytes);
-            return true;
-        } catch (KontorException e) {
-            if (Code.WRITE_CONFLICT.is(e.code())) {
-                return false;
-            }
-            throw e;
-        }
+        return kontor.store.spi.Journals.tryAppend(journal, name, sequence, bytes);
     }
 
-    /** Wraps bytes as a journal's payload. */
-    public static Packed packed(byte[] bytes) {
-        return new Packed(BYTE_ARRAY_SERIALIZER, "", bytes);
+    public static PlainJournal.Packed packed(byte[] bytes) {
+        return kontor.store.spi.Journals.packed(bytes);
     }
 }

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kontor.node.config.NodeConfig;
-import kontor.node.internal.JournalDocument;
 import kontor.node.restore.Timelines;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalDocument;
 
 /**
  * The store's record of the embedded databases of {@code api.sql} that it has, so that a lost one is never taken for a new one. All calls

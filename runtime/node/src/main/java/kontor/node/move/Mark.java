@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 import kontor.kernel.archive.Bookmark;
 import kontor.kernel.message.Wire;
-import kontor.node.internal.Journals;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,7 +22,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Catalog.Jar;
 import kontor.kernel.release.Manifest;
-import kontor.node.internal.Journals;
 import kontor.node.jars.JarCopy;
 import kontor.node.restore.Timelines;
 import kontor.sdk.KontorException;
@@ -30,6 +29,7 @@ import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.Journals;
 
 /**
  * Stores releases in the store's journal, so that both stores and their backups contain them without extra tables. Each

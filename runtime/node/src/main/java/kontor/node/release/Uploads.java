@@ -5,11 +5,11 @@ import static kontor.kernel.port.Futures.await;
 
 import java.util.ArrayList;
 import java.util.List;
-import kontor.node.internal.Journals;
 import kontor.node.jars.JarCopy;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.Journals;
 
 /**
  * The keys under which the store may have chunks of releases. A journal cannot list its snapshots, so a key is noted

@@ -14,9 +14,9 @@ import kontor.kernel.port.NodePause.Origin;
 import kontor.kernel.port.NodePause.Restore;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.release.Inventory;
-import kontor.node.internal.Journals;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /** The list of the last restore, in the store's journal: an entry for each item, and a head that makes them count. All calls block. */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
-import kontor.node.internal.JournalDocument;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalDocument;
 
 /**
  * Tells a store from its copies, which have the same rows. It is kept in the store's journal, and all calls block.

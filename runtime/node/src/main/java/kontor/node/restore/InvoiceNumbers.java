@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kontor.node.internal.JournalDocument;
 import kontor.node.release.DeployedModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.JournalDocument;
 
 /**
  * Reserves in a restored store the invoice numbers that abandoned timelines have issued. A series is an entity, which only a node can

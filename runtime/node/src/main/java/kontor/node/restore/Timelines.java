@@ -18,10 +18,10 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Store;
-import kontor.node.internal.Journals;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /** Records each start in the store's journal, and begins a new {@link Timeline} if the store was restored. All calls block. */

@@ -8,8 +8,8 @@ import kontor.kernel.model.Model;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.PartnerNames;
 import kontor.kernel.release.SubscriptionsCheck;
-import kontor.node.internal.Journals;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.Journals;
 
 /** Stores the {@link PartnerNames} of subscriptions in the store's journal. All calls block. */
 public final class SubscriptionNames {

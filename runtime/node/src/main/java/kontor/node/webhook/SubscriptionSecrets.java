@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import kontor.connectors.webhook.StandardSecrets;
 import kontor.kernel.message.Wire;
-import kontor.node.internal.Journals;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /**

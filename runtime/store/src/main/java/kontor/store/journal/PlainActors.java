@@ -11,6 +11,8 @@ final class PlainActors {
     static boolean isFree(String name) {
         return !name.startsWith("kontor|")
                 && !name.startsWith("kontor-file|")
+                && !name.startsWith("kontor-owner|")
+                && !name.startsWith("kontor-refused|")
                 && !name.startsWith("vector|")
                 && !name.equals("personal");
     }
@@ -20,7 +22,7 @@ final class PlainActors {
         if (!isFree(persistenceId)) {
             throw new IllegalArgumentException(
                     "the persistence id '" + persistenceId
-                            + "' is reserved, as are 'personal' and all that begin with 'kontor|' or 'vector|'; choose another one");
+                            + "' is reserved, as are 'personal' and all that begin with 'kontor|', 'kontor-file|', 'kontor-owner|', 'kontor-refused|' or 'vector|'; choose another one");
         }
         return persistenceId;
     }

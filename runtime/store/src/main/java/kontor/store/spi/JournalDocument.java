@@ -1,4 +1,4 @@
-package kontor.node.internal;
+package kontor.store.spi;
 
 import static kontor.kernel.port.Futures.await;
 
@@ -20,15 +20,15 @@ public record JournalDocument<T>(PlainJournal journal, String name, Class<T> typ
         return valueOf(newest());
     }
 
-    /** Applies a change to the newest version, and writes nothing if the value stays the same. */
-    public void update(UnaryOperator<T> change) {
+    /** Applies a change to the newest version, and writes nothing if the value stays the same. Returns the result. */
+    public T update(UnaryOperator<T> change) {
         while (true) {
             var entries = newest();
             var before = valueOf(entries);
             var after = change.apply(before);
             long next = entries.isEmpty() ? 1 : entries.getLast().sequence() + 1;
             if (after.equals(before) || Journals.tryAppend(journal, name, next, Wire.write(after, type))) {
-                return;
+                return after;
             }
         }
     }
