@@ -15,6 +15,7 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType0Font;
+import org.jspecify.annotations.Nullable;
 
 /** Prints an invoice on one page, with PDFBox. */
 final class InvoicePdf {
@@ -35,13 +36,13 @@ final class InvoicePdf {
         this.font = font;
     }
 
-    static byte[] of(Invoice invoice, LocalDate day) throws IOException {
+    static byte[] of(Invoice invoice) throws IOException {
         try (var document = new PDDocument();
                 var fontFile = PDDocument.class.getResourceAsStream(FONT)) {
             var sheet = new PDPage(PDRectangle.A4);
             document.addPage(sheet);
             try (var page = new PDPageContentStream(document, sheet)) {
-                new InvoicePdf(page, PDType0Font.load(document, fontFile)).print(invoice, day);
+                new InvoicePdf(page, PDType0Font.load(document, fontFile)).print(invoice);
             }
             var bytes = new ByteArrayOutputStream();
             document.save(bytes);
@@ -49,12 +50,36 @@ final class InvoicePdf {
         }
     }
 
-    private void print(Invoice invoice, LocalDate day) throws IOException {
-        line("Werkstatt Limmat, Zürich", day.format(DateTimeFormatter.ofPattern("d. MMMM uuuu", Workshop.SWISS)));
-        line("Rechnung " + invoice.reference(), "");
+    private void print(Invoice invoice) throws IOException {
+        var details = Objects.requireNonNull(invoice.details());
+        party(details.seller());
+        party(details.buyer());
+        line((invoice.corrects() == null ? "Rechnung " : "Gutschrift ") + invoice.reference(), "");
+        lineIfGiven("Zur Rechnung", invoice.correctsReference());
+        lineIfGiven("Datum", day(details.issuedOn()));
+        lineIfGiven("Leistungsdatum", day(details.suppliedOn()));
+        lineIfGiven("Zahlbar bis", day(details.dueOn()));
         height -= LINE;
+        amounts(invoice);
+        height -= LINE;
+        lineIfGiven("Ohne MWST", details.exemption());
+        lineIfGiven("Bemerkung", details.note());
+    }
+
+    private void party(Invoice.@Nullable Party party) throws IOException {
+        if (party != null) {
+            line(party.name(), Objects.requireNonNullElse(party.taxId(), ""));
+            for (var part : Objects.requireNonNullElse(party.address(), List.<String>of())) {
+                line(part, "");
+            }
+            height -= LINE;
+        }
+    }
+
+    private void amounts(Invoice invoice) throws IOException {
         for (var item : invoice.items()) {
-            line(item.description(), francs(item.amount()));
+            var units = item.unitPrice() == null ? "" : ", " + item.units() + " × " + francs(item.unitPrice());
+            line(item.description() + units, francs(item.amount()));
         }
         for (var tax : Objects.requireNonNullElse(invoice.taxes(), List.<Invoice.Tax>of())) {
             line("MWST " + tax.rate() + " % auf " + francs(tax.net()), francs(tax.amount()));
@@ -62,6 +87,16 @@ final class InvoicePdf {
         line("Rundung", francs(Objects.requireNonNullElse(invoice.rounding(), BigDecimal.ZERO)));
         height -= LINE;
         line("Total", francs(invoice.amount()));
+    }
+
+    private static @Nullable String day(@Nullable LocalDate day) {
+        return day == null ? null : day.format(DateTimeFormatter.ofPattern("d. MMMM uuuu", Workshop.SWISS));
+    }
+
+    private void lineIfGiven(String label, @Nullable String value) throws IOException {
+        if (value != null) {
+            line(label, value);
+        }
     }
 
     private static String francs(BigDecimal amount) {

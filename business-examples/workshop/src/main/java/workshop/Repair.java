@@ -1,6 +1,7 @@
 package workshop;
 
 import java.math.BigDecimal;
+import java.util.List;
 import kontor.sdk.AtLeast;
 import kontor.sdk.Noun;
 import kontor.sdk.Personal;
@@ -29,10 +30,12 @@ public record Repair(
     @Verb
     public record Quoted(@Subject String repair, @AtLeast(0) BigDecimal price) {}
 
-    /** The work is done; its labour and parts are in francs without VAT. */
+    /** The work is done; its labour and parts are in francs without VAT. The name and address are printed on the invoice. */
     @Verb
     public record Finished(
             @Subject String repair,
             @AtLeast(0) BigDecimal labour,
-            @AtLeast(0) BigDecimal parts) {}
+            @AtLeast(0) BigDecimal parts,
+            @Nullable String name,
+            @Nullable List<String> address) {}
 }

@@ -27,6 +27,8 @@ public final class Workshop implements Business {
     static final Locale SWISS = Locale.of("de", "CH");
     private static final ZoneId ZURICH = ZoneId.of("Europe/Zurich");
     private static final String VAT = "8.1";
+    private static final Invoice.Party SELLER =
+            new Invoice.Party("Werkstatt Limmat", List.of("Musterstrasse 1", "8005 Zürich"), "CHE-000.000.000 MWST");
 
     final Rule request = on($.API.called, call -> {
                 var email = call.query() == null ? null : call.query().get("email");
@@ -51,19 +53,22 @@ public final class Workshop implements Business {
                 var repair = db.get($.Repair, done.repair());
                 var today = LocalDate.ofInstant(now(), ZURICH);
                 var items = List.of(
-                        new Invoice.Item("Arbeit", done.labour(), null).taxed(VAT),
-                        new Invoice.Item("Material", done.parts(), null).taxed(VAT));
+                        Invoice.Item.of("Arbeit", 1, done.labour()).taxed(VAT),
+                        Invoice.Item.of("Material", 1, done.parts()).taxed(VAT));
+                var buyer = new Invoice.Party(done.name() == null ? "Auftrag " + repair.id() : done.name(), done.address(), null);
+                var details = Invoice.Details.issued(today).supplied(today).due(today.plusDays(30)).between(SELLER, buyer);
                 var invoice = send(
                         $.Invoice.create,
                         Invoice.Create.of(repair.id(), "CHF", items)
                                 .withPrices(Invoice.Prices.NET)
                                 .roundedTo("0.05")
+                                .withDetails(details)
                                 .inSeries("RE-" + today.getYear()));
                 var pdf = step(
                         "print",
                         StoredFile.class,
                         _ -> StoredFile.create(
-                                invoice.reference() + ".pdf", "application/pdf", InvoicePdf.of(invoice, today)));
+                                invoice.reference() + ".pdf", "application/pdf", InvoicePdf.of(invoice)));
                 db.update($.Repair, repair.id(), $.Repair.invoice.to(pdf));
                 send(
                         $.Email.send,

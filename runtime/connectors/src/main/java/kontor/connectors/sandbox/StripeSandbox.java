@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class StripeSandbox {
     private static final String DECLINED = "pm_card_chargeDeclined";
     private static final Pattern PAID = Pattern.compile("pi_sandbox_[0-9a-z]+_(\\d+)([a-z]{3})");
-    private static final Pattern CHARGED = Pattern.compile("ch_sandbox_[0-9a-z]+_(\\d+)[a-z]{3}");
+    private static final Pattern CHARGED = Pattern.compile("ch_sandbox_[0-9a-z]+_(\\d+)([a-z]{3})");
     private static final Pattern QUERY = Pattern.compile("metadata\\['kontor']:'(.*)'");
     private static final List<String> CREATED =
             List.of("v1/payment_intents", "v1/refunds", "v1/transfers", "v1/accounts", "v2/core/accounts");
@@ -92,6 +92,8 @@ final class StripeSandbox {
             return found("list", "");
         } else if (customer != null) {
             return SandboxResponse.json(200, customer(customer, customer));
+        } else if (request.after("v1/charges/") instanceof String charge) {
+            return charge(charge);
         } else if (intent != null) {
             return intent(intent);
         } else if (refund != null) {
@@ -172,6 +174,17 @@ final class StripeSandbox {
         return paid.matches()
                 ? SandboxResponse.json(200, intent(id, Long.parseLong(paid.group(1)), paid.group(2), "succeeded"))
                 : missing("payment_intent", id);
+    }
+
+    private static SandboxResponse charge(String id) {
+        var charged = CHARGED.matcher(id);
+        return charged.matches()
+                ? SandboxResponse.json(
+                        200,
+                        object("charge", id)
+                                .put("amount", Long.parseLong(charged.group(1)))
+                                .put("currency", charged.group(2)))
+                : missing("charge", id);
     }
 
     private SandboxResponse refund(Map<String, String> form, @Nullable String key) {

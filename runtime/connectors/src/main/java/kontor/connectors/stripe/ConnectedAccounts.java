@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.port.CallAttempt;
-import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.AccountLink;
 import kontor.sdk.api.StripeApi.AccountStatus;
 import kontor.sdk.api.StripeApi.ConnectedAccount;
@@ -23,7 +22,6 @@ import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
 import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.api.StripeApi.Transfer;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,7 +125,8 @@ final class ConnectedAccounts {
                 due == null ? List.of() : List.copyOf(due));
     }
 
-    Transfer transfer(NewTransfer request, CallAttempt attempt) throws StripeException, IOException {
+    /** With {@code isShare}, the amount is in the currency of the payment instead of the request's. */
+    Transfer transfer(NewTransfer request, boolean isShare, CallAttempt attempt) throws StripeException, IOException {
         var marks = new Marks(attempt);
         var toAccount = TransferListParams.builder()
                 .setDestination(request.destination())
@@ -140,30 +139,20 @@ final class ConnectedAccounts {
                         com.stripe.model.Transfer::getCreated,
                         one -> marks.isOfStep(one.getMetadata())),
                 () -> {
+                    var funds = TransferFunds.of(stripe, request, isShare);
                     var params = TransferCreateParams.builder()
-                            .setAmount(Money.minor(request.amount(), request.currency()))
-                            .setCurrency(request.currency())
+                            .setAmount(funds.minor())
+                            .setCurrency(funds.currency())
                             .setDestination(request.destination())
-                            .setSourceTransaction(charge(request.paymentIntent()))
+                            .setSourceTransaction(funds.charge())
                             .putAllMetadata(marks.metadata())
                             .build();
                     return key -> stripe.v1().transfers().create(params, key);
                 });
         return new Transfer(
-                created.getId(), Money.major(created.getAmount(), created.getCurrency()), request.destination());
-    }
-
-    // A transfer names the charge that funds it; a payment has one charge per attempt.
-    private @Nullable String charge(@Nullable String paymentIntent) throws StripeException {
-        if (paymentIntent == null || !paymentIntent.startsWith("pi_")) {
-            return paymentIntent;
-        }
-        var charge = stripe.v1().paymentIntents().retrieve(paymentIntent).getLatestCharge();
-        if (charge == null) {
-            throw new KontorException(
-                    Code.STRIPE_REFUSED,
-                    "the payment " + paymentIntent + " has taken no money yet, so nothing of it can be moved");
-        }
-        return charge;
+                created.getId(),
+                Money.major(created.getAmount(), created.getCurrency()),
+                request.destination(),
+                created.getCurrency());
     }
 }

@@ -19,6 +19,7 @@ import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.NewRefund;
 import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +101,8 @@ public final class StripeConnector implements Connector {
         return switch (operation) {
             case "createPaymentIntent" -> called.payments().pay(given(request, NewPaymentIntent.class), attempt);
             case "refund" -> called.payments().refund(given(request, NewRefund.class), attempt);
-            case "transfer" -> called.accounts().transfer(given(request, NewTransfer.class), attempt);
+            case "transfer" ->
+                called.accounts().transfer(given(request, NewTransfer.class), request.has(Run.HINT), attempt);
             default -> called.accounts().open(given(request, NewConnectedAccount.class), attempt);
         };
     }

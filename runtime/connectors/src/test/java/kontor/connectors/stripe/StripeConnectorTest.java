@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
@@ -25,6 +26,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
@@ -40,10 +42,12 @@ import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Refund;
 import kontor.sdk.api.StripeApi.Standing;
 import kontor.sdk.api.StripeApi.Transfer;
+import kontor.sdk.spi.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shapes are those of https://docs.stripe.com/api, shortened. */
@@ -367,7 +371,7 @@ class StripeConnectorTest {
                 .willReturn(okJson("{\"id\":\"tr_1\",\"object\":\"transfer\",\"amount\":850,\"currency\":\"eur\"}")));
 
         assertThat(call("transfer", new NewTransfer(new BigDecimal("8.5"), "eur", "acct_1"), Transfer.class))
-                .isEqualTo(new Transfer("tr_1", new BigDecimal("8.50"), "acct_1"));
+                .isEqualTo(new Transfer("tr_1", new BigDecimal("8.50"), "acct_1", "eur"));
         STRIPE.verify(postRequestedFor(anyUrl())
                 .withHeader("Idempotency-Key", equalTo("step-1"))
                 .withRequestBody(containing("amount=850"))
@@ -390,6 +394,34 @@ class StripeConnectorTest {
                 () -> call("transfer", new NewTransfer(BigDecimal.ONE, "eur", "acct_1", "pi_2"), Transfer.class),
                 "pi_2",
                 "taken no money");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sek, 100000, sek, 100000, 8000",
+        "sek, 100000, eur, 8733, 698",
+        "jpy, 1000, eur, 610, 48",
+        "jpy, 1000, jpy, 1000, 80"
+    })
+    void aShareOfEightyIsInThePaymentsCurrencyAndConvertedAsThePaymentWas(
+            String currency, long paid, String settledIn, long settled, String sent) throws IOException {
+        STRIPE.stubFor(get("/v1/payment_intents/pi_1")
+                .willReturn(okJson(
+                        "{\"id\":\"pi_1\",\"latest_charge\":\"ch_1\",\"currency\":\"%s\"}".formatted(currency))));
+        STRIPE.stubFor(get(WireMock.urlPathEqualTo("/v1/charges/ch_1"))
+                .willReturn(okJson("""
+                {"id":"ch_1","object":"charge","amount":%d,"currency":"%s",
+                 "balance_transaction":{"id":"txn_1","object":"balance_transaction","amount":%d,"currency":"%s"}}""".formatted(paid, currency, settled, settledIn))));
+        STRIPE.stubFor(post("/v1/transfers")
+                .willReturn(okJson("{\"id\":\"tr_1\",\"object\":\"transfer\",\"amount\":%s,\"currency\":\"%s\"}"
+                        .formatted(sent, settledIn))));
+        var share = Map.of(
+                "amount", 80, "currency", "eur", "destination", "acct_1", "paymentIntent", "pi_1", Run.HINT, "share");
+
+        assertThat(call("transfer", share, Transfer.class).currency()).isEqualTo(settledIn);
+        STRIPE.verify(postRequestedFor(anyUrl())
+                .withFormParam("amount", equalTo(sent))
+                .withFormParam("currency", equalTo(settledIn)));
     }
 
     @Test

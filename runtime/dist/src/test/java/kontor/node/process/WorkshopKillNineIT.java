@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The workshop's invoice reaches a mail server once, byte for byte, though the node is killed while it prints and while it sends. */
 class WorkshopKillNineIT {
     private static final String FINISHED = """
-            {"type":"Repair.finished","id":"done","data":{"repair":"r-1","labour":1200,"parts":39.90}}""";
+            {"type":"Repair.finished","id":"done","data":{"repair":"r-1","labour":1200,"parts":39.90,"name":"Kundin AG","address":["Musterweg 2","8001 Zürich"]}}""";
 
     private final int smtpPort = FreePorts.one();
     private final GreenMail smtp = new GreenMail(new ServerSetup(smtpPort, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));

@@ -30,6 +30,10 @@ final class Amounts {
         return digits;
     }
 
+    static BigDecimal minorUnit(@Nullable Currency named) {
+        return BigDecimal.valueOf(1, digits(named));
+    }
+
     /** Rounds half up to the currency's minor unit. */
     static BigDecimal round(BigDecimal amount, @Nullable Currency named) {
         return amount.setScale(digits(named), RoundingMode.HALF_UP);

@@ -26,7 +26,6 @@ import kontor.sdk.builtin.ApiKey;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Event;
-import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Slack.Post;
 import kontor.sdk.builtin.Task;
 import kontor.sdk.builtin.Usage;
@@ -153,10 +152,12 @@ public final class BuiltIn implements Business {
     static final class Billing {
         private static final int DAYS = 90;
 
-        final Rule invoice = on($.Invoice.create, wanted -> {
-            var id = wanted.period() == null ? newId() : invoiceId(wanted.account(), wanted.period());
-            return db.find($.Invoice, id).orElseGet(() -> store(Invoicing.invoice(id, wanted), wanted.series()));
-        });
+        final Rule invoice = on($.Invoice.create, wanted -> BillingPeriods.invoice(wanted));
+
+        // The turn is kept while the note waits for its number, because the next note may credit only what this one
+        // leaves.
+        final Rule credit =
+                on($.Invoice.credit, wanted -> Crediting.credit(wanted)).inOrder();
 
         final Rule issue = on($.Invoice.issue, wanted -> Numbering.issue(wanted.series(), wanted.draft()))
                 .inOrder();
@@ -178,21 +179,6 @@ public final class BuiltIn implements Business {
             for (int day = 0; day < DAYS && !decided.getAsBoolean(); day++) {
                 sleep(days(1));
             }
-        }
-
-        private static Invoice store(Invoice invoice, @Nullable String series) {
-            return series == null
-                    ? db.create($.Invoice, invoice)
-                    : send($.Invoice.issue, new Invoice.Issue(Numbering.series(series), invoice));
-        }
-
-        private static String invoiceId(String account, String period) {
-            if (period.isBlank() || period.indexOf(':') >= 0) {
-                throw refuse(
-                        "Invoice.create has the period '" + period + "'; expected something like 2026-11, without a"
-                                + " colon, because the invoice's id is <account>:<period>");
-            }
-            return account + ":" + period;
         }
     }
 

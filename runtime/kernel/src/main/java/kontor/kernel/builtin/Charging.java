@@ -20,6 +20,7 @@ import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.Status;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,17 +42,67 @@ final class Charging {
     static Payment charge(String id) {
         var invoice = db.get($.Invoice, id);
         var known = db.find($.Payment, id);
-        var payment = known.filter(Charging::settled).orElseGet(() -> {
-            if (invoice.status() != Invoice.Status.OPEN) {
-                throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
-            }
-            var wanted = wanted(id, invoice.account(), invoice.amount(), invoice.currency(), id, null);
-            return take(due(known, wanted), "Invoice " + Objects.requireNonNullElse(invoice.reference(), id));
-        });
+        known.filter(Charging::settled).ifPresent(payment -> requireCovers(payment, invoice));
+        if (invoice.amount().signum() < 0) {
+            // The account is owed this. An event of a payment would thank or dun it.
+            return known.orElseGet(() -> new Payment(
+                    id,
+                    invoice.account(),
+                    id,
+                    null,
+                    Amounts.round(BigDecimal.ZERO, invoice.currency()),
+                    Status.SUCCEEDED,
+                    null,
+                    null,
+                    invoice.currency()));
+        }
+        var payment = known.filter(Charging::settled).orElseGet(() -> collect(invoice, known));
         if (payment.status() == Status.SUCCEEDED && invoice.status() == Invoice.Status.OPEN) {
-            db.update($.Invoice, id, $.Invoice.status.to(Invoice.Status.PAID));
+            markPaid(id);
         }
         return payment;
+    }
+
+    private static Payment collect(Invoice invoice, Optional<Payment> known) {
+        var id = invoice.id();
+        if (invoice.status() != Invoice.Status.OPEN) {
+            throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
+        }
+        var payment =
+                due(known, wanted(id, invoice.account(), invoice.amountAfterCredits(), invoice.currency(), id, null));
+        // See Crediting for the order of these steps.
+        var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
+        if (current.amountAfterCredits().compareTo(invoice.amountAfterCredits()) < 0) {
+            payment = db.update($.Payment, id, $.Payment.amount.to(current.amountAfterCredits()));
+        }
+        return take(payment, "Invoice " + Objects.requireNonNullElse(invoice.reference(), id));
+    }
+
+    private static void markPaid(String invoice) {
+        try {
+            db.update($.Invoice, invoice, $.Invoice.status.to(Invoice.Status.PAID));
+        } catch (KontorException e) {
+            if (Code.INVOICE_PROTECTED.is(e.code())) {
+                throw refuse("the invoice " + invoice
+                        + " was voided while it was being charged, and its payment has succeeded; refund it");
+            }
+            throw e;
+        }
+    }
+
+    // The id may have been that of an order, or of an invoice that was deleted or edited.
+    private static void requireCovers(Payment payment, Invoice invoice) {
+        if (payment.order() != null
+                || !Amounts.isSame(payment.currency(), invoice.currency())
+                || payment.amount().compareTo(Amounts.round(invoice.amount(), invoice.currency())) > 0
+                || payment.amount().compareTo(Amounts.round(invoice.amountAfterCredits(), invoice.currency())) < 0) {
+            throw refuse(
+                    "the payment " + payment.id() + " was made " + (payment.order() == null ? "" : "for an order, ")
+                            + "with " + Amounts.text(payment.amount(), payment.currency())
+                            + ", and is not that of this invoice of "
+                            + Amounts.text(invoice.amountAfterCredits(), invoice.currency())
+                            + "; void this invoice, and create another");
+        }
     }
 
     /** Polls a pending payment, and returns whether the provider has now decided it. */
@@ -70,7 +121,7 @@ final class Charging {
         if (status == Status.SUCCEEDED && payment.invoice() != null) {
             db.find($.Invoice, payment.invoice())
                     .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
-                    .ifPresent(invoice -> db.update($.Invoice, invoice.id(), $.Invoice.status.to(Invoice.Status.PAID)));
+                    .ifPresent(invoice -> markPaid(invoice.id()));
         }
         return true;
     }
@@ -79,6 +130,10 @@ final class Charging {
     static void process(Payment.Process order) {
         var known = db.find($.Payment, order.order());
         var wanted = wanted(order.order(), order.customer(), order.amount(), order.currency(), null, order.order());
+        if (wanted.amount().signum() < 0) {
+            throw refuse("Payment.process has the amount " + Amounts.text(wanted.amount(), wanted.currency())
+                    + "; expected zero or more. To give money back, send Refund.process");
+        }
         known.ifPresent(payment -> requireSame(payment, wanted));
         if (known.filter(Charging::settled).isEmpty()) {
             take(due(known, wanted), "Order " + order.order());
@@ -107,10 +162,14 @@ final class Charging {
                     + Amounts.text(payment.amount(), payment.currency()) + " and not "
                     + Amounts.text(wanted.amount(), wanted.currency()));
         }
+        if (settled(payment) && !payment.account().equalsIgnoreCase(wanted.account())) {
+            throw refuse("the order " + payment.id()
+                    + " is paid already, by another customer; give this order an id of its own");
+        }
     }
 
-    // Succeeded, or pending at the provider.
-    private static boolean settled(Payment payment) {
+    /** Whether a payment has succeeded, or is pending at the provider. */
+    static boolean settled(Payment payment) {
         return payment.status() == Status.SUCCEEDED || payment.status() == Status.DUE && payment.intent() != null;
     }
 

@@ -15,8 +15,8 @@ import kontor.sdk.builtin.Invoice.Tax;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes invoices whose lines add up. Amounts are exact up to this point and are rounded only here: the running total
- * is rounded to the minor unit, and each line is the difference between two such totals. Rounding each line separately
+ * Computes invoices whose lines add up. Amounts are exact up to this point and are rounded only here: each line is rounded
+ * down, and gets a minor unit more when the running total of the remainders rounds up. Rounding each line separately
  * would make three lines of 0.335 one cent more than their sum. For the same reason tax is computed for each rate, not
  * for each line.
  */
@@ -27,6 +27,10 @@ final class Invoicing {
 
     /** Returns the invoice, without a number. */
     static Invoice invoice(String id, Invoice.Create wanted) {
+        return invoice(id, wanted, true);
+    }
+
+    static Invoice invoice(String id, Invoice.Create wanted, boolean keepsStep) {
         var sum = Amounts.round(wanted.amount(), wanted.currency());
         var lines = lines(wanted.items() == null ? List.of() : wanted.items(), sum, wanted.currency());
         var taxes = taxes(lines, wanted);
@@ -49,24 +53,51 @@ final class Invoicing {
                 wanted.roundTo() == null ? null : amount.subtract(gross),
                 null,
                 null,
-                null);
+                null,
+                wanted.details(),
+                null,
+                null,
+                null,
+                keepsStep ? wanted.roundTo() : null);
     }
 
     private static List<Item> lines(List<Item> items, BigDecimal amount, @Nullable Currency currency) {
         var lines = new ArrayList<Item>();
-        var exact = BigDecimal.ZERO;
-        var total = Amounts.round(exact, currency);
+        var exact = items.stream().map(Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+        // Half up rounds away from zero, so the lines of a negative total are rounded as their mirror image.
+        var down = exact.signum() < 0 ? RoundingMode.CEILING : RoundingMode.FLOOR;
+        var remainders = BigDecimal.ZERO;
         for (var item : items) {
-            exact = exact.add(item.amount());
-            var next = Amounts.round(exact, currency);
-            lines.add(new Item(item.description(), next.subtract(total), item.units(), item.taxRate()));
-            total = next;
+            requireUnitPrice(item, currency);
+            var whole = item.amount().setScale(Amounts.digits(currency), down);
+            var earlier = Amounts.round(remainders, currency);
+            remainders = remainders.add(item.amount().subtract(whole));
+            lines.add(withAmount(
+                    item, whole.add(Amounts.round(remainders, currency)).subtract(earlier)));
         }
+        var total = Amounts.round(exact, currency);
         if (!items.isEmpty() && total.compareTo(amount) != 0) {
             throw refuse("Invoice.create has the amount " + amount.toPlainString() + ", but its items add up to "
                     + total.toPlainString() + "; correct the amount, or add the item that is missing");
         }
         return lines;
+    }
+
+    static Item withAmount(Item item, BigDecimal amount) {
+        return new Item(item.description(), amount, item.units(), item.taxRate(), item.unitPrice());
+    }
+
+    private static void requireUnitPrice(Item item, @Nullable Currency currency) {
+        if (item.unitPrice() == null || item.units() == null) {
+            return;
+        }
+        var product = item.unitPrice().multiply(BigDecimal.valueOf(item.units()));
+        if (product.subtract(item.amount()).abs().compareTo(Amounts.minorUnit(currency)) >= 0) {
+            throw refuse("the item '" + item.description() + "' has the amount "
+                    + item.amount().toPlainString() + ", but "
+                    + item.units() + " units at " + item.unitPrice().toPlainString() + " are " + product.toPlainString()
+                    + "; correct one of them, or add a line for a discount");
+        }
     }
 
     private static List<Tax> taxes(List<Item> lines, Invoice.Create wanted) {
@@ -101,7 +132,7 @@ final class Invoicing {
         return new Tax(rate, isNet ? sum : sum.subtract(tax), tax);
     }
 
-    private static BigDecimal nearest(BigDecimal amount, BigDecimal multiple, @Nullable Currency currency) {
+    static BigDecimal nearest(BigDecimal amount, BigDecimal multiple, @Nullable Currency currency) {
         int digits = Amounts.digits(currency);
         if (multiple.signum() <= 0 || multiple.stripTrailingZeros().scale() > digits) {
             throw refuse("Invoice.create has roundTo " + multiple.toPlainString() + "; expected a multiple of "

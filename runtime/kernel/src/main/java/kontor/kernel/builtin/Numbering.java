@@ -3,6 +3,7 @@ package kontor.kernel.builtin;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.seconds;
+import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.where;
 
@@ -10,6 +11,7 @@ import java.util.regex.Pattern;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.InvoiceNumbering;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Numbers the invoices of a series without gaps.
@@ -23,10 +25,17 @@ final class Numbering {
 
     private Numbering() {}
 
+    /** Stores an invoice, under the next number of a series if one is given. */
+    static Invoice store(Invoice invoice, @Nullable String series) {
+        return series == null
+                ? db.create($.Invoice, invoice)
+                : send($.Invoice.issue, new Invoice.Issue(series(series), invoice));
+    }
+
     /** Returns the name of a series, or refuses it. */
-    static String series(String name) {
+    private static String series(String name) {
         if (!SERIES.matcher(name).matches()) {
-            throw refuse("Invoice.create has the series '" + name + "'; expected up to 40 letters, digits, dots,"
+            throw refuse("the invoice has the series '" + name + "'; expected up to 40 letters, digits, dots,"
                     + " dashes and underscores, such as 2026 or RE-2026");
         }
         return name;
@@ -84,6 +93,11 @@ final class Numbering {
                 draft.rounding(),
                 series,
                 number,
-                reference(series, number));
+                reference(series, number),
+                draft.details(),
+                draft.credited(),
+                draft.corrects(),
+                draft.correctsReference(),
+                draft.roundTo());
     }
 }

@@ -13,9 +13,11 @@ import java.util.Optional;
 import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
 import kontor.sdk.builtin.Refund.Status;
+import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,21 +30,39 @@ final class Refunding {
     static void process(Refund.Process wanted) {
         var id = wanted.id() == null ? wanted.order() : wanted.id();
         var known = db.find($.Refund, id);
-        known.ifPresent(refund -> requireSame(refund, wanted.order()));
+        known.ifPresent(refund -> requireSame(refund, wanted));
         if (known.filter(Refunding::settled).isPresent()) {
             return;
         }
-        var refund = due(known, refund(id, wanted, wanted.currency()));
+        var currency = wanted.currency() == null && Run.current().mayFind()
+                ? db.find($.Payment, wanted.order()).map(Payment::currency).orElse(null)
+                : wanted.currency();
+        var refund = due(known, refund(id, wanted, currency));
         var payment = db.find($.Payment, wanted.order()).orElse(null);
-        // The payment cannot be read earlier: interrupted runs have recorded their steps in this order.
-        if (wanted.currency() == null && payment != null && payment.currency() != null) {
+        // The payment may be newer than the first read, which the runs of an earlier release lack.
+        if (currency == null && payment != null && payment.currency() != null) {
             refund = db.upsert($.Refund, refund(id, wanted, payment.currency()));
         }
-        var refused = refusal(refund, payment);
+        var credit =
+                payment != null && payment.invoice() != null && Run.current().mayFind() ? creditNote(refund) : null;
+        var refused = refusal(refund, payment, credit);
         if (refused != null || payment == null || payment.intent() == null) {
             note(refund, Status.REFUSED, null, refused);
-        } else {
-            give(refund, payment.intent());
+        } else if (give(refund, payment.intent()) == Status.SUCCEEDED) {
+            paidOut(credit);
+        }
+    }
+
+    /** Returns the credit note that a refund pays out; null if its id is that of none. */
+    private static @Nullable Invoice creditNote(Refund refund) {
+        return db.find($.Invoice, refund.id())
+                .filter(note -> note.corrects() != null)
+                .orElse(null);
+    }
+
+    private static void paidOut(@Nullable Invoice credit) {
+        if (credit != null) {
+            db.update($.Invoice, credit.id(), $.Invoice.status.to(Invoice.Status.PAID));
         }
     }
 
@@ -51,9 +71,18 @@ final class Refunding {
                 id, wanted.order(), Amounts.round(wanted.amount(), currency), Status.DUE, null, null, currency);
     }
 
-    private static void requireSame(Refund refund, String order) {
-        if (!refund.order().equals(order)) {
-            throw refuse("the refund " + refund.id() + " is for the order " + refund.order() + ", not for " + order);
+    private static void requireSame(Refund refund, Refund.Process wanted) {
+        if (!refund.order().equals(wanted.order())) {
+            throw refuse("the refund " + refund.id() + " is for the order " + refund.order() + ", not for "
+                    + wanted.order());
+        }
+        var currency = wanted.currency() == null ? refund.currency() : wanted.currency();
+        if (settled(refund)
+                && (!Amounts.isSame(currency, refund.currency())
+                        || refund.amount().compareTo(Amounts.round(wanted.amount(), currency)) != 0)) {
+            throw refuse("the refund " + refund.id() + " was made already, with "
+                    + Amounts.text(refund.amount(), refund.currency()) + " and not "
+                    + Amounts.text(wanted.amount(), currency) + "; give each refund of an order an id of its own");
         }
     }
 
@@ -83,7 +112,7 @@ final class Refunding {
                 $.Refund.error.clear());
     }
 
-    private static @Nullable String refusal(Refund refund, @Nullable Payment payment) {
+    private static @Nullable String refusal(Refund refund, @Nullable Payment payment, @Nullable Invoice credit) {
         if (payment == null || payment.status() != Payment.Status.SUCCEEDED) {
             return "the order " + refund.order() + " is not paid";
         }
@@ -97,11 +126,30 @@ final class Refunding {
         if (refund.amount().signum() <= 0) {
             return "a refund of " + refund.amount() + "; expected more than nothing";
         }
+        if (credit != null) {
+            return refusalOfCredit(refund, payment, credit);
+        }
         var left = payment.amount().subtract(givenBack(refund));
         return refund.amount().compareTo(left) <= 0
                 ? null
                 : "a refund of " + refund.amount() + " is more than the " + left + " that are left of "
                         + payment.amount();
+    }
+
+    private static @Nullable String refusalOfCredit(Refund refund, Payment payment, Invoice credit) {
+        if (!refund.order().equals(credit.corrects())
+                || refund.amount().compareTo(credit.amount().negate()) != 0) {
+            return "the credit note " + credit.id() + " is for "
+                    + Amounts.text(credit.amount().negate(), credit.currency()) + " of the invoice "
+                    + credit.corrects();
+        }
+        var overpaid = payment.amount()
+                .subtract(givenBack(refund))
+                .subtract(db.get($.Invoice, refund.order()).amountAfterCredits());
+        return credit.status() == Invoice.Status.OPEN && refund.amount().compareTo(overpaid) <= 0
+                ? null
+                : "the credit note " + credit.id()
+                        + " has been offset against its invoice, or refunded under another id";
     }
 
     // A refund that may have been sent counts as refunded.
@@ -113,7 +161,7 @@ final class Refunding {
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    private static void give(Refund refund, String intent) {
+    private static Status give(Refund refund, String intent) {
         try {
             var given = ScopedValue.where(CallAttempt.PURPOSE, "refund:" + refund.id())
                     .call(() -> api.stripe.refund(intent, refund.amount()));
@@ -122,14 +170,13 @@ final class Refunding {
             if (status == Status.DUE) {
                 send($.Refund.pending, noted);
             }
+            return status;
         } catch (KontorException e) {
-            if (Charging.NO_PROVIDER.contains(e.code())) {
-                note(refund, Status.DUE, null, e.toString());
-            } else if (Charging.REFUSED.contains(e.code())) {
-                note(refund, Status.REFUSED, null, e.toString());
-            } else {
+            if (!Charging.NO_PROVIDER.contains(e.code()) && !Charging.REFUSED.contains(e.code())) {
                 throw e;
             }
+            var status = Charging.REFUSED.contains(e.code()) ? Status.REFUSED : Status.DUE;
+            return note(refund, status, null, e.toString()).status();
         }
     }
 
@@ -143,6 +190,9 @@ final class Refunding {
         }
         if (status != Status.DUE) {
             note(refund, status, pending.reference(), reason(status, standing.status(), standing.error()));
+        }
+        if (status == Status.SUCCEEDED) {
+            paidOut(creditNote(refund));
         }
         return status != Status.DUE;
     }

@@ -35,7 +35,7 @@ final class TaskChanges {
         var left = Duration.between(now(), Objects.requireNonNull(task.due()).plus(HEAD_START));
         if (next($.Task.completed, $.Task.id.is(task.id()), left).isEmpty()
                 && open(task.id())
-                        .filter(current -> task.due().equals(current.due()))
+                        .filter(current -> Objects.equals(task.due(), current.due()))
                         .isPresent()) {
             send($.Task.complete, new Task.Complete(task.id(), Task.EXPIRED, null));
         }

@@ -42,6 +42,15 @@ public final class Entities {
 
     /** Decides what a command does to an entity. */
     public static Decision decide(NounModel noun, String id, EntityState state, EntityCommand command, Asked asked) {
+        var decision = unchecked(noun, id, state, command, asked);
+        var objection = IssuedInvoices.concern(noun) && decision instanceof Decision.Happens(var event, var after)
+                ? IssuedInvoices.objection(state, event, after)
+                : null;
+        return objection == null ? decision : refused(Code.INVOICE_PROTECTED, "the invoice '" + id + "' " + objection);
+    }
+
+    private static Decision unchecked(
+            NounModel noun, String id, EntityState state, EntityCommand command, Asked asked) {
         return switch (command) {
             case Create(var fresh) -> create(noun, id, state, fresh, asked);
             case Put(var wanted) ->
@@ -49,11 +58,11 @@ public final class Entities {
             case Update update -> update(noun, id, state, update, asked);
             case Delete _ ->
                 state.exists() ? happens(Kind.DELETED, state, current(state), asked) : missing(noun, id, state);
-            case EntityCommand.WithoutRules(var then) -> decide(noun, id, state, then, asked);
+            case EntityCommand.WithoutRules(var then) -> unchecked(noun, id, state, then, asked);
             case IfVersion(var then, var version) ->
                 !state.exists() || (version >= 0 && version != state.version())
                         ? otherVersion(noun, id, state, version)
-                        : decide(noun, id, state, then, asked);
+                        : unchecked(noun, id, state, then, asked);
         };
     }
 

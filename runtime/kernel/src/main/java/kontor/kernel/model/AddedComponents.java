@@ -65,7 +65,7 @@ final class AddedComponents {
     }
 
     private interface NewInvoice extends InCurrency {
-        @JsonSerialize(contentConverter = UntaxedItem.class)
+        @JsonSerialize(contentConverter = EarlierItem.class)
         @Nullable
         List<Invoice.Item> items();
 
@@ -79,18 +79,32 @@ final class AddedComponents {
         @JsonInclude(Include.NON_NULL)
         @Nullable
         String series();
+
+        @JsonInclude(Include.NON_NULL)
+        Invoice.@Nullable Details details();
     }
 
     // Only in the request: a template needs every component of an invoice's items.
-    private static final class UntaxedItem extends StdConverter<Invoice.Item, Object> {
+    private static final class EarlierItem extends StdConverter<Invoice.Item, Object> {
         private record Untaxed(
                 String description,
                 BigDecimal amount,
                 @Nullable Long units) {}
 
+        private record Taxed(
+                String description,
+                BigDecimal amount,
+                @Nullable Long units,
+                BigDecimal taxRate) {}
+
         @Override
         public Object convert(Invoice.Item item) {
-            return item.taxRate() == null ? new Untaxed(item.description(), item.amount(), item.units()) : item;
+            if (item.unitPrice() != null) {
+                return item;
+            }
+            return item.taxRate() == null
+                    ? new Untaxed(item.description(), item.amount(), item.units())
+                    : new Taxed(item.description(), item.amount(), item.units(), item.taxRate());
         }
     }
 

@@ -45,6 +45,11 @@ public final class Fit {
         public boolean fits() {
             return problems.isEmpty();
         }
+
+        /** Whether there may be further problems. */
+        public boolean isCutShort() {
+            return problems.size() >= MAX_PROBLEMS;
+        }
     }
 
     /** Checks a whole value. */
@@ -223,7 +228,10 @@ public final class Fit {
         }
         int before = problems.size();
         var value = check(node, field.shape(), pointer);
-        if (checksForms && field.form() != null && problems.size() == before && before < MAX_PROBLEMS) {
+        if ((checksForms || field.form() instanceof DecimalsForm)
+                && field.form() != null
+                && problems.size() == before
+                && before < MAX_PROBLEMS) {
             field.form().check(value, pointer, found -> problem(found.pointer(), found.detail()));
         }
         if (field.least() != null

@@ -64,7 +64,7 @@ public final class Misfits {
     private void check(FieldShape field, JsonNode value, String path) {
         int before = found.size();
         check(field.shape(), value, path);
-        if (found.size() == before && field.form() != null) {
+        if (found.size() == before && field.form() != null && !(field.form() instanceof DecimalsForm)) {
             var misfit = new Misfit(
                     path, Kind.MALFORMED, "has a value that its type cannot have: correct the rows, or keep the type");
             field.form().check(value, "", _ -> found.add(misfit));

@@ -1,8 +1,11 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON form of a value, derived from a record's declaration. */
@@ -63,6 +66,16 @@ public sealed interface Shape {
         /** Whether the record is one of Kontor's own words. */
         public boolean isBuiltIn() {
             return type.getPackageName().startsWith("kontor.sdk.");
+        }
+
+        /** Returns the Java type of a field; null if this is not a record. Internal. */
+        public @Nullable Type declaredType(FieldShape field) {
+            var components = type.getRecordComponents();
+            return Stream.of(components == null ? new RecordComponent[0] : components)
+                    .filter(component -> component.getName().equals(field.name()))
+                    .map(RecordComponent::getGenericType)
+                    .findFirst()
+                    .orElse(null);
         }
 
         /** Returns the field that has this name in this release or another, or null if there is none. */

@@ -104,6 +104,7 @@ public final class Shapes {
         var least = component.getAnnotation(AtLeast.class);
         var shape = of(component.getGenericType(), above);
         var fallback = fallback(component, shape);
+        var decimals = DecimalsForm.of(component);
         var names = names(component, component.getName());
         return new FieldShape(
                 component.getName(),
@@ -115,7 +116,7 @@ public final class Shapes {
                 component.isAnnotationPresent(Unique.class),
                 least == null ? null : least.value(),
                 new Shape.Evolution(names.size() > 1 ? names : List.of(), fallback, fallback),
-                FormReader.of(component, above));
+                decimals == null ? FormReader.of(component, above) : decimals);
     }
 
     /** Returns the names in {@code @Was}, followed by the current one. */

@@ -29,7 +29,14 @@ public final class Resumption implements Trial {
             "e9bb54592245a3c61a9d0802c5cc0209",
             "36532b4e90e5ca6b6cb4d8f61995679e",
             "43f2c204d1b9b842cc0bfa85e564e21a",
-            "cf186dc015a415ea275d042925ae6a50");
+            "cf186dc015a415ea275d042925ae6a50",
+            "ae20907b2b2aab5ae0618f7224765586",
+            "644362e474bbfd8078df48d50921627c",
+            "5d0044e40d9315d647c260e779398028",
+            "32f9ce5b79cb12f8bc42bc453e2b50d7",
+            "6554cf279d42d7fc23565f8884f4c1d0",
+            "27aa4c12a03f6c840654931cd3f4cddd",
+            "f2385c5200d975eb5c7c80885e58b5b9");
 
     private final Ticket ticket;
     private final RunHost host;

@@ -168,4 +168,29 @@ final class InvoicingTest {
         assertThat(Json.of(request("CHF", "1@8.1")).at("/items/0/taxRate").asText())
                 .isEqualTo("8.1");
     }
+
+    @Test
+    void aLineInWholeCentsStaysAndNoLineMovesByACent() {
+        assertThat(lines(invoice("90.005", "10.005", "-20.00", "100.00"))).containsExactly("10.01", "-20.00", "100.00");
+        var random = new Random(49);
+        for (int round = 0; round < 2_000; round++) {
+            var given = random.ints(1 + random.nextInt(6), -9_999, 9_999)
+                    .mapToObj(units -> BigDecimal.valueOf(units, 2 + random.nextInt(2)))
+                    .toList();
+            var sum = given.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+            var invoice = invoice(
+                    sum.toString(), given.stream().map(BigDecimal::toString).toArray(String[]::new));
+
+            addsUp(invoice);
+            for (int i = 0; i < given.size(); i++) {
+                assertThat(invoice.items()
+                                .get(i)
+                                .amount()
+                                .subtract(given.get(i))
+                                .abs())
+                        .as("%s", given)
+                        .isLessThan(new BigDecimal("0.01"));
+            }
+        }
+    }
 }

@@ -31,7 +31,8 @@ public record Rentals(KontorNode node, Caller root) implements AutoCloseable {
                             java.time.@Nullable LocalDate from, java.time.@Nullable Instant returned,
                             @AtLeast(0) BigDecimal price, @Nullable Currency currency, @Nullable Fee deposit,
                             @Personal(of = "by") @Nullable BigDecimal damage, @Nullable Long metres,
-                            @Nullable List<Extra> extras, @Nullable StoredFile photo, @Nullable String note) {
+                            @Nullable List<Extra> extras, @Nullable StoredFile photo, @Nullable String note,
+                            java.time.@Nullable OffsetDateTime due) {
                         public enum Status { BOOKED, OUT, RETURNED }
                         public record Fee(BigDecimal amount, String currency) {}
                         public record Extra(Ref<Bike> spare, int days) {}

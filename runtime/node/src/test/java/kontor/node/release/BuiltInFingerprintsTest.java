@@ -27,13 +27,14 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge ae20907b2b2aab5ae0618f7224765586
-                            BuiltIn.Billing.invoice 644362e474bbfd8078df48d50921627c
-                            BuiltIn.Billing.issue 5d0044e40d9315d647c260e779398028
-                            BuiltIn.Billing.payment 32f9ce5b79cb12f8bc42bc453e2b50d7
-                            BuiltIn.Billing.pendingPayment 6554cf279d42d7fc23565f8884f4c1d0
-                            BuiltIn.Billing.pendingRefund 27aa4c12a03f6c840654931cd3f4cddd
-                            BuiltIn.Billing.refund f2385c5200d975eb5c7c80885e58b5b9
+                            BuiltIn.Billing.charge 24a51e0e2399a363a87391c46c74cce7
+                            BuiltIn.Billing.credit 68b60d29b3b26b633200f4f534837ada
+                            BuiltIn.Billing.invoice 691310e437127e83afb6e66be9f6fa04
+                            BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
+                            BuiltIn.Billing.payment f0f92f687284fdff4e2042734e0d46cd
+                            BuiltIn.Billing.pendingPayment 44718db08b0405637f56107fb013de3e
+                            BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
+                            BuiltIn.Billing.refund 7cb786bc1a30c56b7220dd638fe7bbf2
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
@@ -42,6 +43,9 @@ class BuiltInFingerprintsTest {
                             BuiltIn.Notes.usage d468da8df48e26583e6ff704b45a6c0a
                             BuiltIn.Slack.post aa29e0a9eb884f234406621bf4186fbb
                             BuiltIn.Tasks.complete 3f5fc3871b6a806da8b5a9ac2976bb0e
+                            BuiltIn.Tasks.reassign 0ada3772bbbc2e4eeb817fee83c250ef
+                            BuiltIn.Tasks.remove ecbad305c007e0e9b11823bf6f8af47b
+                            BuiltIn.Tasks.reschedule c5f86143f519335459360b48596aab16
                             BuiltIn.Webhooks.deliver 14ac2c659ca674e911d4b70c5f424204
                             BuiltIn.Webhooks.forward 1
                             BuiltIn.Webhooks.manage 690609b9c78751aa7f0f77a3ef92c514
@@ -58,6 +62,9 @@ class BuiltInFingerprintsTest {
         "charge, 36532b4e90e5ca6b6cb4d8f61995679e, false",
         "payment, 43f2c204d1b9b842cc0bfa85e564e21a, false",
         "refund, cf186dc015a415ea275d042925ae6a50, false",
+        "charge, ae20907b2b2aab5ae0618f7224765586, false",
+        "invoice, 644362e474bbfd8078df48d50921627c, false",
+        "refund, f2385c5200d975eb5c7c80885e58b5b9, false",
         "charge, 00000000000000000000000000000000, true"
     })
     void anUpgradeBlocksAnInterruptedPaymentOnlyIfItsStepsMayDiffer(String rule, String fingerprint, boolean blocked) {

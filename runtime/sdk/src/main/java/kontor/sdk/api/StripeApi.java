@@ -2,6 +2,7 @@ package kontor.sdk.api;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +100,24 @@ public final class StripeApi {
      */
     public record NewAccountLink(String account, String refreshUrl, String returnUrl) {}
 
-    /** A transfer of money to a connected account. */
-    public record Transfer(String id, BigDecimal amount, String destination) {}
+    /**
+     * A transfer of money to a connected account.
+     *
+     * @param id Stripe's id
+     * @param amount the amount that was transferred
+     * @param destination the connected account
+     * @param currency the three-letter code of that amount; null in a rehearsal, and for a transfer that an earlier release has made
+     */
+    public record Transfer(
+            String id,
+            BigDecimal amount,
+            String destination,
+            @Nullable String currency) {
+        /** Creates a transfer whose currency is not known. */
+        public Transfer(String id, BigDecimal amount, String destination) {
+            this(id, amount, destination, null);
+        }
+    }
 
     /**
      * A request for a transfer.
@@ -180,11 +197,20 @@ public final class StripeApi {
     }
 
     /**
-     * Transfers part of a payment, in euros, to a connected account. This works immediately, although the payment's
-     * money only becomes available days later.
+     * Transfers part of a payment, in the payment's currency, to a connected account. If Stripe has converted the payment, the part is
+     * converted at the same rate and rounded down. This works immediately, although the payment's money only becomes available days later.
      */
     public Transfer transfer(BigDecimal amount, String destination, String paymentIntent) {
-        return transfer(new NewTransfer(amount, "eur", destination, paymentIntent));
+        // The recorded request has to stay as waiting runs have it, so the connector learns the rest from a hint.
+        var request = new LinkedHashMap<String, Object>();
+        request.put("amount", amount);
+        request.put("currency", "eur");
+        request.put("destination", destination);
+        if (paymentIntent != null) {
+            request.put("paymentIntent", paymentIntent);
+            request.put(Run.HINT, "share");
+        }
+        return Run.current().call(NAME, "transfer", request, Transfer.class);
     }
 
     /** Transfers an amount to a connected account. */

@@ -1,6 +1,7 @@
 package kontor.sdk.builtin;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Currency;
 import java.util.List;
 import kontor.sdk.Indexed;
@@ -11,9 +12,10 @@ import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An amount that an account owes. All its amounts have as many decimal places as its currency.
+ * An amount that an account owes, or a credit note for such an invoice, whose amounts are negative. All amounts have as many decimal
+ * places as the currency. Once an invoice has a number, only its status can be changed.
  *
- * @param id the id, which is {@code <account>:<period>} if there is a period
+ * @param id the id, which is {@code <account>:<period>} if there is a period, with {@code ~2} and so on for a replacement
  * @param account the account that is billed
  * @param amount the amount to pay: the sum of the items, plus the tax on net prices, plus the rounding
  * @param items the lines of the invoice
@@ -28,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param series the series in which the invoice is numbered; null if it has no number
  * @param number its number in the series
  * @param reference the series and the number, such as {@code 2026-17}
+ * @param details the dates, parties and remarks that a VAT invoice needs; null if none were given
+ * @param credited the sum of its credit notes, as a positive amount; null if it has none
+ * @param corrects for a credit note, the id of its invoice
+ * @param correctsReference for a credit note, the reference of its invoice, if that has one
+ * @param roundTo the multiple that its amount was rounded to, as those of its credit notes will be; null if that is not known
  */
 @Noun
 public record Invoice(
@@ -45,14 +52,47 @@ public record Invoice(
         @Nullable BigDecimal rounding,
         @Nullable String series,
         @Nullable Long number,
-        @Indexed @Unique @Nullable String reference) {
+        @Indexed @Unique @Nullable String reference,
+        @Nullable Details details,
+        @Nullable BigDecimal credited,
+        @Indexed @Nullable String corrects,
+        @Nullable String correctsReference,
+        @Nullable BigDecimal roundTo) {
+
+    /** Creates an invoice without details or credit notes. */
+    public Invoice(
+            String id,
+            String account,
+            BigDecimal amount,
+            List<Item> items,
+            Status status,
+            @Nullable String period,
+            @Nullable Currency currency,
+            @Nullable Prices prices,
+            @Nullable BigDecimal net,
+            @Nullable BigDecimal tax,
+            @Nullable List<Tax> taxes,
+            @Nullable BigDecimal rounding,
+            @Nullable String series,
+            @Nullable Long number,
+            @Nullable String reference) {
+        this(
+                id, account, amount, items, status, period, currency, prices, net, tax, taxes, rounding, series, number,
+                reference, null, null, null, null, null);
+    }
+
     /** Creates an invoice in euros, without tax or a number. */
     public Invoice(
             String id, String account, BigDecimal amount, List<Item> items, Status status, @Nullable String period) {
         this(id, account, amount, items, status, period, null, null, null, null, null, null, null, null, null);
     }
 
-    /** The status of an invoice. */
+    /** Returns the amount less its credit notes. */
+    public BigDecimal amountAfterCredits() {
+        return credited == null ? amount : amount.subtract(credited);
+    }
+
+    /** The status of an invoice. A credit note is {@code PAID} once it has been offset against its invoice, or refunded. */
     public enum Status {
         OPEN,
         PAID,
@@ -74,12 +114,24 @@ public record Invoice(
      * @param amount the amount of the whole line
      * @param units the number of units, if they are counted
      * @param taxRate the tax rate in percent, such as {@code 8.1}; null if the line is not taxed
+     * @param unitPrice the price of one unit, which may have more decimal places than the currency
      */
     public record Item(
             String description,
             BigDecimal amount,
             @Nullable Long units,
-            @Nullable BigDecimal taxRate) {
+            @Nullable BigDecimal taxRate,
+            @Nullable BigDecimal unitPrice) {
+        /** Creates a line without a unit price. */
+        public Item(String description, BigDecimal amount, @Nullable Long units, @Nullable BigDecimal taxRate) {
+            this(description, amount, units, taxRate, null);
+        }
+
+        /** Returns a line of several units at one price. */
+        public static Item of(String description, long units, BigDecimal unitPrice) {
+            return new Item(description, unitPrice.multiply(BigDecimal.valueOf(units)), units, null, unitPrice);
+        }
+
         /** Creates a line that is not taxed. */
         public Item(String description, BigDecimal amount, @Nullable Long units) {
             this(description, amount, units, null);
@@ -87,7 +139,7 @@ public record Invoice(
 
         /** Returns a copy with a tax rate in percent: {@code taxed("8.1")}. */
         public Item taxed(String percent) {
-            return new Item(description, amount, units, new BigDecimal(percent));
+            return new Item(description, amount, units, new BigDecimal(percent), unitPrice);
         }
     }
 
@@ -101,19 +153,83 @@ public record Invoice(
     public record Tax(BigDecimal rate, BigDecimal net, BigDecimal amount) {}
 
     /**
+     * The seller or the buyer.
+     *
+     * @param name the full name
+     * @param address the lines of the postal address
+     * @param taxId the VAT identification number
+     */
+    public record Party(
+            String name,
+            @Nullable List<String> address,
+            @Nullable String taxId) {}
+
+    /**
+     * The particulars that a VAT invoice states besides its amounts. Begin with {@link #issued}.
+     *
+     * @param issuedOn the date of issue
+     * @param suppliedOn the date on which the goods or services were supplied
+     * @param dueOn the date by which to pay
+     * @param seller the seller
+     * @param buyer the buyer
+     * @param exemption the reason why items carry no tax, such as {@code Reverse charge}
+     * @param note any other remark, such as the reason for a credit note
+     */
+    public record Details(
+            @Nullable LocalDate issuedOn,
+            @Nullable LocalDate suppliedOn,
+            @Nullable LocalDate dueOn,
+            @Nullable Party seller,
+            @Nullable Party buyer,
+            @Nullable String exemption,
+            @Nullable String note) {
+
+        /** Returns details with only a date of issue. */
+        public static Details issued(LocalDate day) {
+            return new Details(day, null, null, null, null, null, null);
+        }
+
+        /** Returns a copy with the date of supply. */
+        public Details supplied(LocalDate day) {
+            return new Details(issuedOn, day, dueOn, seller, buyer, exemption, note);
+        }
+
+        /** Returns a copy with the date by which to pay. */
+        public Details due(LocalDate day) {
+            return new Details(issuedOn, suppliedOn, day, seller, buyer, exemption, note);
+        }
+
+        /** Returns a copy with the seller and the buyer. */
+        public Details between(Party from, Party to) {
+            return new Details(issuedOn, suppliedOn, dueOn, from, to, exemption, note);
+        }
+
+        /** Returns a copy with the reason why items carry no tax. */
+        public Details exempt(String reason) {
+            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, reason, note);
+        }
+
+        /** Returns a copy with a remark. */
+        public Details noting(String remark) {
+            return new Details(issuedOn, suppliedOn, dueOn, seller, buyer, exemption, remark);
+        }
+    }
+
+    /**
      * Creates an invoice. Amounts may have more decimal places than the currency: the sum is rounded half up, and the
      * items are rounded so that they add up to it. An amount that is not the sum of the items is refused.
      *
      * @param account the account that is billed
      * @param amount the sum of the items, so without the tax on net prices
      * @param items the lines of the invoice
-     * @param period the billing period, without a colon; a second request for the same account and period returns the
-     *     first invoice
+     * @param period the billing period, without a colon; the same request for the same account and period returns the
+     *     first invoice, and a different one is refused, until that invoice is void or credited in full
      * @param currency the currency; null for euros
      * @param prices whether the items include tax; required if one has a tax rate
      * @param roundTo the amount to pay becomes the nearest multiple of this, such as 0.05 for Swiss cash
      * @param series gives the invoice the next number of this series, such as {@code 2026}: up to 40 letters, digits,
      *     dots, dashes and underscores
+     * @param details the dates, parties and remarks that a VAT invoice needs
      */
     @Verb(value = "create", reply = Invoice.class)
     public record Create(
@@ -124,7 +240,22 @@ public record Invoice(
             @Nullable Currency currency,
             @Nullable Prices prices,
             @Nullable BigDecimal roundTo,
-            @Nullable String series) {
+            @Nullable String series,
+            @Nullable Details details) {
+
+        /** Creates a request for an invoice without details. */
+        public Create(
+                String account,
+                BigDecimal amount,
+                @Nullable List<Item> items,
+                @Nullable String period,
+                @Nullable Currency currency,
+                @Nullable Prices prices,
+                @Nullable BigDecimal roundTo,
+                @Nullable String series) {
+            this(account, amount, items, period, currency, prices, roundTo, series, null);
+        }
+
         /** Creates a request for an invoice in euros, without tax or a number. */
         public Create(String account, BigDecimal amount, @Nullable List<Item> items, @Nullable String period) {
             this(account, amount, items, period, null, null, null, null);
@@ -138,22 +269,57 @@ public record Invoice(
 
         /** Returns a copy whose items are net or gross. */
         public Create withPrices(Prices other) {
-            return new Create(account, amount, items, period, currency, other, roundTo, series);
+            return new Create(account, amount, items, period, currency, other, roundTo, series, details);
         }
 
         /** Returns a copy for a billing period, so that the account is billed once for it. */
         public Create forPeriod(String other) {
-            return new Create(account, amount, items, other, currency, prices, roundTo, series);
+            return new Create(account, amount, items, other, currency, prices, roundTo, series, details);
         }
 
         /** Returns a copy whose amount to pay is rounded to a multiple of this: {@code roundedTo("0.05")}. */
         public Create roundedTo(String multiple) {
-            return new Create(account, amount, items, period, currency, prices, new BigDecimal(multiple), series);
+            return new Create(
+                    account, amount, items, period, currency, prices, new BigDecimal(multiple), series, details);
         }
 
         /** Returns a copy that gets the next number of a series. */
         public Create inSeries(String other) {
-            return new Create(account, amount, items, period, currency, prices, roundTo, other);
+            return new Create(account, amount, items, period, currency, prices, roundTo, other, details);
+        }
+
+        /** Returns a copy with the dates, parties and remarks that a VAT invoice needs. */
+        public Create withDetails(Details other) {
+            return new Create(account, amount, items, period, currency, prices, roundTo, series, other);
+        }
+    }
+
+    /**
+     * Corrects an invoice with a credit note, which has the invoice's account, currency, parties and kind of prices. It is refused if
+     * the invoice has less left to credit, in total or at a tax rate.
+     *
+     * @param invoice the invoice's id
+     * @param items the lines to credit, with the signs and tax rates that they have on the invoice; null for all that is left
+     * @param reason the reason, which becomes the note in its details
+     * @param issuedOn the date of issue; null for today in UTC
+     * @param series the series in which it is numbered; null for that of the invoice
+     */
+    @Verb(value = "credit", reply = Invoice.class)
+    public record Credit(
+            @Subject String invoice,
+            @Nullable List<Item> items,
+            @Nullable String reason,
+            @Nullable LocalDate issuedOn,
+            @Nullable String series) {
+
+        /** Creates a request to credit these lines, or with null all that is left. */
+        public Credit(String invoice, @Nullable List<Item> items) {
+            this(invoice, items, null, null, null);
+        }
+
+        /** Returns a copy with a reason. */
+        public Credit because(String other) {
+            return new Credit(invoice, items, other, issuedOn, series);
         }
     }
 

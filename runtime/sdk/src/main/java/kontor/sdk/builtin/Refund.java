@@ -53,7 +53,8 @@ public record Refund(
     /**
      * Refunds the payment of an order, in whole or in part.
      *
-     * @param id the id of the thing refunded, such as a return; null for the order's id
+     * @param id the id of the thing refunded, such as a return; null for the order's id. A different amount under the id of an earlier
+     *     refund is refused. The id of a credit note pays that note out
      * @param order the order's id
      * @param amount the amount to refund
      * @param currency its currency, which must be that of the payment; null to take the payment's

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import kontor.ingress.bodies.Schema;
+import kontor.kernel.model.AmountCurrency;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.EntityRow;
@@ -103,7 +103,7 @@ final class Sums {
 
     private final NounModel noun;
     private final Asked asked;
-    private final List<String> currencies;
+    private final @Nullable AmountCurrency currencies;
     private final Map<Place, Line> totals = new HashMap<>();
     private final Map<Place, Line> groups = new HashMap<>();
     private final Map<Place, Line> periods = new HashMap<>();
@@ -115,7 +115,7 @@ final class Sums {
         check(asked.sum, "is not numeric", Sums::isNumeric);
         check(asked.by, "cannot be grouped by", Sums::isSingle);
         check(asked.over, "is no date", shape -> shape instanceof Shape.Time(var type) && DATED.contains(type));
-        currencies = asked.sum == null ? List.of() : Components.currencies(noun, asked.sum);
+        currencies = asked.sum == null ? null : new AmountCurrency(noun, asked.sum);
     }
 
     private static boolean isNumeric(Shape shape) {
@@ -174,12 +174,7 @@ final class Sums {
     }
 
     private @Nullable String currency(EntityRow row) {
-        var values = currencies.stream().map(field -> value(row, field)).toList();
-        if (values.stream().allMatch(JsonNode::isNull)) {
-            // The built-in nouns are in euros unless they name a currency.
-            return !values.isEmpty() && noun.shape().isBuiltIn() ? "EUR" : null;
-        }
-        return values.stream().map(value -> value.asText("?")).collect(Collectors.joining("/"));
+        return currencies == null ? null : currencies.in(field -> value(row, field));
     }
 
     private @Nullable String period(EntityRow row, String field) {

@@ -1,0 +1,118 @@
+package kontor.kernel.entity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.Set;
+import java.util.TreeSet;
+import kontor.kernel.message.Cause;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.builtin.Invoice;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps every write from turning an invoice into one that does not add up, or that differs from the one that was issued. */
+final class IssuedInvoices {
+    private static final String BILLING_RULES = "BuiltIn.Billing.";
+    private static final String CREDIT_RULE = BILLING_RULES + "credit";
+    private static final String CORRECT = "; void it and create another, or send Invoice.credit";
+    private static final Set<String> MONEY =
+            Set.of("amount", "currency", "items", "prices", "net", "tax", "taxes", "rounding");
+
+    private IssuedInvoices() {}
+
+    static boolean concern(NounModel noun) {
+        return noun.noun().type() == Invoice.class;
+    }
+
+    /** Returns why an event must not happen to an invoice; null if it may. */
+    static @Nullable String objection(EntityState before, EntityEvent event, EntityState after) {
+        var old = before.state();
+        var invoice = after.state();
+        if (invoice == null) {
+            return null;
+        }
+        return switch (event.kind()) {
+            // Applications have always been free to store amounts of their own beside untaxed lines.
+            case CREATED ->
+                isCorrection(invoice) && !mayCorrect(event.cause())
+                        ? "would be a credit note or have one; send Invoice.credit"
+                        : invoice.hasNonNull("reference") || invoice.hasNonNull("tax") ? mismatch(invoice) : null;
+            case UPDATED -> old == null ? null : ofChange(old, event, invoice);
+            case DELETED -> isCorrection(invoice) ? "is a credit note or has one, so it cannot be deleted" : null;
+        };
+    }
+
+    // An import brings invoices together with their credit notes.
+    private static boolean mayCorrect(@Nullable Cause cause) {
+        return cause == null
+                || String.valueOf(cause.rule()).startsWith(BILLING_RULES)
+                || String.valueOf(cause.event()).contains("import/");
+    }
+
+    private static @Nullable String ofChange(JsonNode old, EntityEvent event, JsonNode invoice) {
+        var fields = new TreeSet<String>();
+        event.change().fieldNames().forEachRemaining(fields::add);
+        if (fields.remove("status") && ofStatus(old, invoice) instanceof String objection) {
+            return objection;
+        }
+        if (event.cause() != null && CREDIT_RULE.equals(event.cause().rule())) {
+            return isVoid(old) && fields.contains("credited") ? "is void, and cannot be credited" : null;
+        }
+        if (fields.isEmpty()) {
+            return null;
+        }
+        if (old.hasNonNull("reference") || isCorrection(old) || isCorrection(invoice)) {
+            return "has been issued, so only its status can change, and not " + String.join(", ", fields) + CORRECT;
+        }
+        if (!old.path("status").asText().equals("open") && fields.stream().anyMatch(MONEY::contains)) {
+            return "is " + old.path("status").asText()
+                    + ", so its amounts cannot change; send Invoice.credit, or create another";
+        }
+        return mismatch(old) == null || invoice.hasNonNull("reference") ? mismatch(invoice) : null;
+    }
+
+    private static @Nullable String ofStatus(JsonNode old, JsonNode invoice) {
+        if (isVoid(invoice) && isCorrection(old)) {
+            return "is a credit note or has one, so it cannot be voided; credit the rest, or create another invoice";
+        }
+        return isVoid(old) && old.hasNonNull("period")
+                ? "is void, and its period may have been billed again; send Invoice.create once more"
+                : null;
+    }
+
+    private static boolean isVoid(JsonNode invoice) {
+        return invoice.path("status").asText().equals("void");
+    }
+
+    private static boolean isCorrection(JsonNode invoice) {
+        return invoice.hasNonNull("corrects") || invoice.hasNonNull("credited");
+    }
+
+    private static @Nullable String mismatch(JsonNode invoice) {
+        var gross = number(invoice, "amount").subtract(number(invoice, "rounding"));
+        var tax = number(invoice, "tax");
+        var lines = invoice.path("prices").asText().equals("net") ? gross.subtract(tax) : gross;
+        if (!invoice.path("items").isEmpty() && sum(invoice.path("items")).compareTo(lines) != 0) {
+            return wrong("its items come to", sum(invoice.path("items")), lines);
+        }
+        if (invoice.hasNonNull("net") && number(invoice, "net").add(tax).compareTo(gross) != 0) {
+            return wrong(
+                    "its net amount and tax come to", number(invoice, "net").add(tax), gross);
+        }
+        return invoice.hasNonNull("taxes") && sum(invoice.path("taxes")).compareTo(tax) != 0
+                ? wrong("its taxes come to", sum(invoice.path("taxes")), tax)
+                : null;
+    }
+
+    private static String wrong(String part, BigDecimal found, BigDecimal expected) {
+        return "would not add up: " + part + " " + found.toPlainString() + " instead of " + expected.toPlainString()
+                + "; send Invoice.create, which computes the totals";
+    }
+
+    private static BigDecimal sum(JsonNode lines) {
+        return lines.valueStream().map(line -> number(line, "amount")).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private static BigDecimal number(JsonNode object, String field) {
+        return object.path(field).decimalValue();
+    }
+}
