@@ -223,6 +223,11 @@ final class PekkoRunHost implements RunHost {
     }
 
     @Override
+    public void pause(Duration duration) {
+        LockSupport.parkNanos(duration.toNanos());
+    }
+
+    @Override
     public boolean isStopping() {
         return execution.stopping;
     }

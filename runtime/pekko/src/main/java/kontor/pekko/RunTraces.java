@@ -5,6 +5,7 @@ import java.util.List;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.Spans;
+import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunRecord;
@@ -147,10 +148,14 @@ final class RunTraces {
     }
 
     private void threw(String code) {
-        LOG.warn(
-                "an attempt has failed with {}; see GET /runs/{}",
-                code,
-                trace.run().id());
+        if (Refusals.isAnswer(code, false)) {
+            LOG.info("refused with {}; see GET /runs/{}", code, trace.run().id());
+        } else {
+            LOG.warn(
+                    "an attempt has failed with {}; see GET /runs/{}",
+                    code,
+                    trace.run().id());
+        }
         over("threw", code);
     }
 

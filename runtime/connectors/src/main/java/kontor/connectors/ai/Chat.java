@@ -41,12 +41,16 @@ final class Chat {
     // Its other limit, 24 optional members, is never reached: a strict schema requires all of them.
     private static final int ANTHROPIC_UNIONS = 16;
 
+    // Fewer than in English, so that an estimate is rather too high.
+    private static final int CHARACTERS_OF_A_TOKEN = 3;
+
     private final Provider provider;
     private final Duration timeout;
     private final ChatModel model;
     private final @Nullable Ollama ollama;
     private final ResponsesApi responses;
     private final TokenLimits limits;
+    private final BilledTokens billed = new BilledTokens();
     private final Set<ModelSchema> refusedSchemas = ConcurrentHashMap.newKeySet();
 
     private record ModelSchema(String model, JsonNode schema) {}
@@ -101,18 +105,20 @@ final class Chat {
         if (ollama != null && question.files().stream().anyMatch(PdfFileContent.class::isInstance)) {
             throw ModelFiles.refusal("Ollama reads no PDF; give it the text, or images of the pages");
         }
+        if (provider.kind() == Kind.ANTHROPIC) {
+            ModelFiles.requireImagesForAnthropic(question.files());
+        }
         var errors = new ModelErrors(served, provider);
-        var spent = new TokenUsage(0, 0);
         var misfits = 0;
         while (true) {
             var reply = reply(question, served, errors).orElse(null);
             if (reply != null) {
-                spent = TokenUsage.sum(spent, reply.usage());
+                billed.add(question, reply.usage());
                 // Anthropic advises to discard an answer that it could not make fit, and to ask again.
                 var again = reply.stop() == Stop.MISFIT ? ++misfits == 1 : limits.widen(question, served, reply);
                 if (!again) {
                     requireComplete(question, reply, errors);
-                    return answer(question, served, reply, spent);
+                    return answer(question, served, reply, billed.take(question));
                 }
             }
         }
@@ -233,13 +239,30 @@ final class Chat {
         if (question.dialogue() != null) {
             answer.set(
                     "calls",
-                    ToolCalls.identified(
-                            reply.calls(), question.dialogue().turns().size() + 1));
+                    ArgumentNames.restore(
+                            ToolCalls.identified(
+                                    reply.calls(), question.dialogue().turns().size() + 1),
+                            question.dialogue().tools()));
             if (!reply.echo().isEmpty() && !reply.calls().isEmpty()) {
                 answer.set("echo", Echoes.recorded(reply.echo(), served));
             }
         }
+        if (!known && question.dialogue() != null) {
+            answer.set("estimated", estimate(question, served, reply));
+        }
         return answer.put("model", reply.model() == null ? served.name() : reply.model())
+                .put("inputTokens", input)
+                .put("outputTokens", output)
+                .put("cost", served.cost(input, output));
+    }
+
+    // A budget has to count a turn even if its provider does not.
+    private static JsonNode estimate(ModelRequest question, Served served, Reply reply) {
+        int input = (question.prompt().length()
+                        + String.valueOf(question.dialogue()).length())
+                / CHARACTERS_OF_A_TOKEN;
+        int output = (reply.text().length() + reply.calls().toString().length()) / CHARACTERS_OF_A_TOKEN;
+        return Json.object()
                 .put("inputTokens", input)
                 .put("outputTokens", output)
                 .put("cost", served.cost(input, output));

@@ -19,11 +19,14 @@ import kontor.kernel.model.Json;
  *
  * @param instructions the rule's instructions
  * @param tools each as {@code {"name", "description", "parameters"}}
- * @param earlier the conversation before the question, as {@code {"question", "answer"}}
+ * @param earlier the conversation before the question, as {@code {"question", "answer", "calls"}}
  * @param turns the turns since the question, as {@code {"said", "results"}} or {@code {"said", "problems"}}
  * @param withEchoes whether the model gets its own {@linkplain Echoes reasoning} back
  */
 record Dialogue(String instructions, JsonNode tools, JsonNode earlier, JsonNode turns, boolean withEchoes) {
+    // It follows the question, because a model would imitate it at the end of its own answers.
+    private static final String CALLS = "\n\n[For this question you have already made these calls:]\n";
+
     static Dialogue of(JsonNode json) {
         return new Dialogue(
                 json.path("instructions").asText(), json.path("tools"), json.path("earlier"), json.path("turns"), true);
@@ -47,11 +50,12 @@ record Dialogue(String instructions, JsonNode tools, JsonNode earlier, JsonNode 
         var parameters = JsonObjectSchema.builder()
                 .required(schema.path("required")
                         .valueStream()
-                        .map(JsonNode::asText)
+                        .map(name -> ArgumentNames.portable(name.asText()))
                         .toList());
         schema.path("properties")
                 .properties()
-                .forEach(one -> parameters.addProperty(one.getKey(), JsonRawSchema.from(Json.text(one.getValue()))));
+                .forEach(one -> parameters.addProperty(
+                        ArgumentNames.portable(one.getKey()), JsonRawSchema.from(Json.text(one.getValue()))));
         return ToolSpecification.builder()
                 .name(tool.path("name").asText())
                 .description(tool.path("description").asText())
@@ -63,7 +67,9 @@ record Dialogue(String instructions, JsonNode tools, JsonNode earlier, JsonNode 
     List<ChatMessage> before() {
         var messages = new ArrayList<ChatMessage>();
         for (var exchange : earlier) {
-            messages.add(UserMessage.from(ChatText.of(exchange.path("question"))));
+            var calls =
+                    exchange.hasNonNull("calls") ? CALLS + exchange.get("calls").asText() : "";
+            messages.add(UserMessage.from(ChatText.of(exchange.path("question")) + calls));
             messages.add(AiMessage.from(ChatText.of(exchange.path("answer"))));
         }
         return messages;
@@ -98,7 +104,10 @@ record Dialogue(String instructions, JsonNode tools, JsonNode earlier, JsonNode 
         return ToolExecutionRequest.builder()
                 .id(call.path("id").asText())
                 .name(name(call))
-                .arguments(call.path("arguments").isObject() ? Json.text(call.get("arguments")) : "{}")
+                .arguments(
+                        call.path("arguments").isObject()
+                                ? Json.text(ArgumentNames.forModel(call.get("arguments")))
+                                : "{}")
                 .build();
     }
 

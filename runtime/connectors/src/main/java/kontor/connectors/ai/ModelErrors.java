@@ -26,6 +26,7 @@ final class ModelErrors {
     private static final int TOO_MANY = 429;
     private static final int SERVER = 500;
     private static final int MAX_EXCERPT = 300;
+    private static final Pattern IMAGE_REFUSED = Pattern.compile("(?i)image.{0,80}(exceed|too large)");
     private static final Pattern SCHEMA_REFUSED = Pattern.compile(
             "(?i)invalid schema|schema is too complex|grammar is too large|schemas? contains? too many");
     private static final Pattern TOO_LONG =
@@ -116,6 +117,10 @@ final class ModelErrors {
     }
 
     private KontorException refused(int status, HttpException failure) {
+        if (IMAGE_REFUSED.matcher(reason(failure)).find()) {
+            return ModelFiles.refusal(describeProvider() + " refuses an image (HTTP " + status + ": "
+                    + errorMessage(failure) + "); scale it down in a step first");
+        }
         return new KontorException(
                 Code.MODEL_REQUEST_REFUSED,
                 describeProvider() + " refuses the request for the model '" + served.name() + "' (HTTP " + status + ": "

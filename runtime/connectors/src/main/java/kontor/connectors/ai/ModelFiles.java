@@ -26,6 +26,9 @@ final class ModelFiles {
     /** A request is built in memory, and in Base64 this is about the most that providers take. */
     private static final long MAX_BYTES = 20 * 1024 * 1024;
 
+    /** The characters of one image in Base64. */
+    private static final long MAX_ANTHROPIC_IMAGE = 10 * 1024 * 1024;
+
     private static final Set<String> IMAGES = Set.of("image/png", "image/jpeg", "image/gif", "image/webp");
 
     private ModelFiles() {}
@@ -39,6 +42,19 @@ final class ModelFiles {
             throw refusal("its files have " + bytes + " bytes; expected at most " + MAX_BYTES + " together");
         }
         return all.stream().map(about -> content(about, files)).toList();
+    }
+
+    static void requireImagesForAnthropic(List<Content> files) {
+        for (var file : files) {
+            long length = file instanceof ImageContent image
+                    ? image.image().base64Data().length()
+                    : 0;
+            if (length > MAX_ANTHROPIC_IMAGE) {
+                throw refusal("an image has " + length / 4 * 3 + " bytes, and Anthropic takes at most "
+                        + MAX_ANTHROPIC_IMAGE / 4 * 3
+                        + " bytes and 8,000 pixels a side; scale it down in a step first");
+            }
+        }
     }
 
     private static Content content(StoredFile.About about, FileStore files) {

@@ -8,6 +8,7 @@ import dev.langchain4j.model.anthropic.AnthropicChatResponseMetadata;
 import dev.langchain4j.model.chat.response.ChatResponse;
 import dev.langchain4j.model.openai.OpenAiChatResponseMetadata;
 import dev.langchain4j.model.output.TokenUsage;
+import java.util.Objects;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ record Reply(
                     response.modelName(),
                     stop,
                     reason,
-                    response.tokenUsage(),
+                    withCached(response.tokenUsage(), body.path("usage")),
                     thought,
                     false,
                     calls,
@@ -75,16 +76,45 @@ record Reply(
         var body = body(((OpenAiChatResponseMetadata) response.metadata()).rawHttpResponse());
         var reason = body.at("/choices/0/finish_reason").asText("");
         var calls = ToolCalls.ofCompletion(body.at("/choices/0/message"));
+        var usage = response.tokenUsage();
+        int hidden = hiddenOutput(usage);
         return new Reply(
                 text,
                 response.modelName(),
                 reason.equals("tool_calls") && !calls.isEmpty() ? Stop.COMPLETE : ofCompletion(reason),
                 reason,
-                response.tokenUsage(),
-                body.at("/usage/completion_tokens_details/reasoning_tokens").asInt(),
+                hidden == 0
+                        ? usage
+                        : new TokenUsage(usage.inputTokenCount(), usage.totalTokenCount() - usage.inputTokenCount()),
+                Math.max(
+                        hidden,
+                        body.at("/usage/completion_tokens_details/reasoning_tokens")
+                                .asInt()),
                 body.path("system_fingerprint").asText().equals("fp_ollama"),
                 calls,
                 Echoes.ofCompletion(body.at("/choices/0/message")));
+    }
+
+    // Some providers bill reasoning, but count it only in the total.
+    private static int hiddenOutput(@Nullable TokenUsage usage) {
+        if (usage == null || usage.totalTokenCount() == null || usage.inputTokenCount() == null) {
+            return 0;
+        }
+        return Math.max(
+                0,
+                usage.totalTokenCount()
+                        - usage.inputTokenCount()
+                        - Objects.requireNonNullElse(usage.outputTokenCount(), 0));
+    }
+
+    // Anthropic counts the input that is written to or read from its cache separately. A gateway may turn that cache
+    // on.
+    private static @Nullable TokenUsage withCached(@Nullable TokenUsage usage, JsonNode counts) {
+        int cached = counts.path("cache_creation_input_tokens").asInt()
+                + counts.path("cache_read_input_tokens").asInt();
+        return usage == null || cached == 0
+                ? usage
+                : new TokenUsage(counts.path("input_tokens").asInt() + cached, usage.outputTokenCount());
     }
 
     private static JsonNode body(SuccessfulHttpResponse response) {

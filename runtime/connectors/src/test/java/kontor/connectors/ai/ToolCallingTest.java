@@ -256,4 +256,50 @@ class ToolCallingTest {
         assertThat(sent().at("/messages/5"))
                 .isEqualTo(json("{'role':'tool','tool_name':'pay','tool_call_id':'call_1_0','content':'1'}"));
     }
+
+    @Test
+    void commentaryIsNoPartOfTheAnswerAndEachMessageGoesBackWithItsPhase() throws Exception {
+        var connector = connector(Kind.OPENAI);
+        SERVER.stubFor(post("/v1/chat/completions")
+                .willReturn(badRequest()
+                        .withBody("{\"error\":{\"message\":\"To use function tools, use /v1/responses\"}}")));
+        answers("/v1/responses", """
+                {'id':'r','model':'model-1','status':'completed','output':[
+                 {'type':'message','role':'assistant','phase':'commentary','content':[{'type':'output_text','text':'{\\'approved\\':false}'}]},
+                 {'type':'message','role':'assistant','phase':'final_answer','content':[{'type':'output_text','text':'{\\'approved\\':true}'}]}]}""");
+
+        assertThat(turn(connector).get("value")).isEqualTo(json("{'approved':true}"));
+        turn(connector);
+        assertThat(sent().get("input").findValuesAsText("phase")).containsExactly("final_answer");
+    }
+
+    @Test
+    void reasoningThatOnlyTheTotalHasIsBilledAsOutput() throws Exception {
+        answers("/v1/chat/completions", """
+                {'id':'c','model':'model-1','usage':{'prompt_tokens':2000,'completion_tokens':10,'total_tokens':2500},
+                 'choices':[{'index':0,'message':{'role':'assistant','content':'{}'},'finish_reason':'stop'}]}""");
+
+        assertThat(turn(connector(Kind.OPENAI)).get("cost").decimalValue()).isEqualByComparingTo("0.0075");
+    }
+
+    @Test
+    void aTurnWithoutACountGetsAnEstimateForTheBudget() throws Exception {
+        answers("/v1/chat/completions", """
+                {'id':'c','model':'model-1','choices':[{'index':0,'message':{'role':'assistant','content':'{}'},'finish_reason':'stop'}]}""");
+
+        assertThat(turn(connector(Kind.OPENAI)).at("/estimated/cost").decimalValue())
+                .isPositive();
+    }
+
+    @Test
+    void anArgumentWithAnyNameReachesTheModelInAsciiAndComesBackAsItWas() throws Exception {
+        var portable = ArgumentNames.portable("größe");
+        ((ObjectNode) dialogue.at("/tools/0")).set("parameters", json(PARAMETERS.replace("amount", "größe")));
+        writes("[{'type':'tool_use','id':'a','name':'pay','input':{'" + portable + "':3}}]", "tool_use");
+
+        assertThat(turn(connector(Kind.ANTHROPIC)).at("/calls/0/arguments")).isEqualTo(json("{'größe':3}"));
+        assertThat(sent().at("/tools/0/input_schema").toString())
+                .contains(portable)
+                .matches("\\p{ASCII}+");
+    }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.Names;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored.Caused;
@@ -107,12 +108,8 @@ public final class Triggers {
             int depth) {
         var key = event.key();
         var cause = event.cause() == null ? Cause.ofStep(key.run(), key.step()) : event.cause();
-        // Other nouns may have the same id, and the same message.
-        var what = type.equals(Meaning.TYPE) ? type + "/" + noun.name() : type;
-        var identity = what + "/" + id + "/" + event.version();
-        var messageId = identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + event.version();
         var message = Message.of(
-                model.deployment().timeline().marked(messageId),
+                messageId(model, type, noun, id, event.version()),
                 Message.DB,
                 type,
                 id,
@@ -120,6 +117,24 @@ public final class Triggers {
                 data,
                 event.hash());
         return new Caused(message.causedBy(cause).atDepth(depth), heard);
+    }
+
+    /** Returns the id of the message of a type that the write of a version causes, if it causes one. */
+    public static String messageId(Model model, String type, NounModel noun, String id, long version) {
+        // Other nouns may have the same id, and the same message.
+        var what = type.equals(Meaning.TYPE) ? type + "/" + noun.name() : type;
+        var identity = what + "/" + id + "/" + version;
+        var messageId = identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + version;
+        return model.deployment().timeline().marked(messageId);
+    }
+
+    /** Returns the types of the messages about a noun's entities that start rules. */
+    public static List<String> heard(Model model, NounModel noun) {
+        return Stream.concat(
+                        Stream.of(Kind.values()).map(kind -> noun.name() + "." + kind.word()),
+                        model.triggers(noun.name()).stream().map(Trigger::name))
+                .filter(model::isHeard)
+                .toList();
     }
 
     /** Whether a write crosses the trigger's edge; a field without value is below every number. */

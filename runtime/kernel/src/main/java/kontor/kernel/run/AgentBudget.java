@@ -29,7 +29,8 @@ final class AgentBudget {
         }
     }
 
-    void count(JsonNode answer) {
+    void count(JsonNode said) {
+        var answer = said.has("estimated") ? said.get("estimated") : said;
         turns++;
         if (answer.path("cost").isNumber()) {
             spent = spent.add(answer.get("cost").decimalValue());

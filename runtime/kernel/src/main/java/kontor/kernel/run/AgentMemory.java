@@ -2,9 +2,13 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
@@ -16,20 +20,33 @@ import kontor.sdk.builtin.AgentExchange;
 import kontor.sdk.spi.AgentPlan;
 import org.jspecify.annotations.Nullable;
 
-/** The conversation that an agent continues: its last exchanges, and the persons that it belongs to. */
+/**
+ * The conversation that an agent continues: its last exchanges, and the persons that it belongs to. A run can end at any step, so what a
+ * question has done is noted in a provisional exchange, which the answered one replaces.
+ */
 final class AgentMemory {
     private static final int EXCHANGES = 20;
 
     /** That many exchanges fit a step, however their characters are encoded. */
     private static final int MAX_TEXT = 5_000;
 
+    private static final int MAX_CALLS_TEXT = 2_000;
+    private static final int MAX_CALL_TEXT = 300;
+
+    private final RunJournal journal;
+    private final String question;
+    private final String provisional;
+    private final List<Call> calls = new ArrayList<>();
+    private boolean isNoted;
     private final String agent;
     private final String id;
     private final Set<String> persons;
     private final List<AgentExchange> newestFirst;
 
+    private record Call(String tool, String text) {}
+
     /** Reads the conversation, in recorded steps. */
-    AgentMemory(AgentPlan.Conversation wanted, String agent, Steps steps, EntitySteps entities) {
+    AgentMemory(AgentPlan.Conversation wanted, String agent, String question, Steps steps, EntitySteps entities) {
         var code = steps.code();
         if (code.noun(AgentExchange.class) == null) {
             throw AgentTool.misuse("cannot remember, because a business has its own noun AgentExchange; rename that");
@@ -38,6 +55,10 @@ final class AgentMemory {
             throw AgentTool.misuse("has a conversation without an id, which all callers would share; give it one");
         }
         var named = wanted.noun() == null ? null : code.noun(wanted.noun());
+        this.journal = steps.journal();
+        this.question = Excerpts.cut(question, MAX_TEXT);
+        // A new id would change the later ones of runs that an earlier release has begun.
+        this.provisional = Ids.ofStep(steps.runId(), journal.next(), "exchange");
         this.agent = agent;
         this.id = named == null ? wanted.id() : named.firstName() + "/" + wanted.id();
         this.persons = owners(named, wanted.id(), code.personal(), entities);
@@ -78,17 +99,62 @@ final class AgentMemory {
         var earlier = Json.list();
         newestFirst.reversed().stream()
                 .filter(one -> !Erasure.TEXT.equals(one.question()))
-                .forEach(one ->
-                        earlier.addObject().put("question", one.question()).put("answer", one.answer()));
+                .forEach(one -> earlier.addObject()
+                        .put("question", one.question())
+                        .put("answer", one.answer())
+                        .put("calls", one.calls()));
         return earlier;
     }
 
-    void remember(String question, JsonNode answer) {
-        long number = newestFirst.isEmpty() ? 1 : newestFirst.getFirst().number() + 1;
+    /** Notes a message that the agent has sent, or a command whose run has failed. */
+    void called(String tool, JsonNode arguments, String result) {
+        calls.add(new Call(tool, Excerpts.cut(tool + " " + Json.text(arguments) + " -> " + result, MAX_CALL_TEXT)));
+        note();
+    }
+
+    /** Notes the question as unanswered. A run that an earlier release has executed past this point has no such step. */
+    void note() {
+        if (!journal.continuesOtherThan(StepKind.UPSERT, target())) {
+            Do.db.upsert($.AgentExchange, exchange(provisional, AgentExchange.UNANSWERED));
+            isNoted = true;
+        }
+    }
+
+    /** Replays the note of a run that had spent its budget here, and that continues with a larger one. */
+    void replayNote() {
+        if (journal.recordedAt(journal.next()) != null) {
+            note();
+        }
+    }
+
+    private String target() {
+        return $.AgentExchange.name() + "/" + provisional;
+    }
+
+    void remember(JsonNode answer) {
+        if (!isNoted) {
+            calls.clear();
+        }
         var text = answer.isTextual() ? answer.asText() : Json.text(answer);
-        Do.db.create(
-                $.AgentExchange,
-                new AgentExchange(
-                        Do.newId(), agent, id, number, Excerpts.cut(question, MAX_TEXT), Excerpts.cut(text, MAX_TEXT)));
+        Do.db.create($.AgentExchange, exchange(Do.newId(), Excerpts.cut(text, MAX_TEXT)));
+        // An operator may have reset the conversation meanwhile.
+        if (isNoted && Do.db.find($.AgentExchange, provisional).isPresent()) {
+            Do.db.delete($.AgentExchange, provisional);
+        }
+    }
+
+    private AgentExchange exchange(String key, String answer) {
+        long number = newestFirst.isEmpty() ? 1 : newestFirst.getFirst().number() + 1;
+        return new AgentExchange(key, agent, id, number, question, answer, calls.isEmpty() ? null : callsAsText());
+    }
+
+    private String callsAsText() {
+        var whole = calls.stream().map(Call::text).collect(Collectors.joining("\n"));
+        if (whole.length() <= MAX_CALLS_TEXT) {
+            return whole;
+        }
+        var counts =
+                calls.stream().collect(Collectors.groupingBy(Call::tool, LinkedHashMap::new, Collectors.counting()));
+        return Excerpts.cut("in all " + counts + "\n" + whole, MAX_CALLS_TEXT);
     }
 }

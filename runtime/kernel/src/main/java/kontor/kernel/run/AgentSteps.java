@@ -19,16 +19,17 @@ final class AgentSteps {
     private final EntitySteps entities;
     private final AgentTools tools;
     private final AgentBudget budget;
+    private @Nullable AgentMemory memory;
 
     /** Refused (KON-4130) if the plan cannot be carried out. The agent is named like its rule, unless the plan names it. */
-    AgentSteps(AgentPlan plan, String rule, Steps steps, MessageSteps messages, EntitySteps entities) {
+    AgentSteps(AgentPlan plan, String rule, RunHost host, Steps steps, MessageSteps messages, EntitySteps entities) {
         this.plan = plan;
         this.name = plan.last(AgentPlan.Name.class)
                 .map(AgentPlan.Name::name)
                 .orElse(steps.code().firstNameOf(rule));
         this.steps = steps;
         this.entities = entities;
-        this.tools = new AgentTools(plan, name, steps, messages, entities);
+        this.tools = new AgentTools(plan, name, new SentMessages(host, steps), steps, messages, entities);
         this.budget = new AgentBudget(plan);
     }
 
@@ -36,19 +37,19 @@ final class AgentSteps {
         if (type != String.class && !type.isRecord()) {
             throw AgentTool.misuse("was asked for " + type.getSimpleName() + "; it answers with a record or a text");
         }
-        var memory = plan.last(AgentPlan.Conversation.class)
-                .map(conversation -> new AgentMemory(conversation, name, steps, entities))
+        memory = plan.last(AgentPlan.Conversation.class)
+                .map(conversation -> new AgentMemory(conversation, name, question, steps, entities))
                 .orElse(null);
-        var turns =
-                new AgentTurns(steps, opening(question, type, memory), memory == null ? Json.list() : memory.earlier());
+        var turns = new AgentTurns(steps, opening(question, type), memory == null ? Json.list() : memory.earlier());
         var answer = converse(turns, type);
+        tools.finish();
         if (memory != null) {
-            memory.remember(question, Json.of(answer));
+            memory.remember(Json.of(answer));
         }
         return answer;
     }
 
-    private ObjectNode opening(String question, Class<?> type, @Nullable AgentMemory memory) {
+    private ObjectNode opening(String question, Class<?> type) {
         var opening = Json.object()
                 .put("agent", name)
                 .put("instructions", plan.instructions())
@@ -82,7 +83,7 @@ final class AgentSteps {
             } else {
                 // Without another turn, nobody would hear what the calls have done.
                 requireBudget("its last calls were not carried out: " + toolsOf(said));
-                said = turns.reply("results", tools.call(said.get("calls")));
+                said = turns.reply("results", tools.call(said.get("calls"), memory));
             }
         }
     }
@@ -95,7 +96,13 @@ final class AgentSteps {
 
     private void requireBudget(String state) {
         var exhaustion = budget.exhaustion();
+        if (memory != null && exhaustion == null) {
+            memory.replayNote();
+        }
         if (exhaustion != null) {
+            if (memory != null) {
+                memory.note();
+            }
             var refusal = tools.lastRefusal();
             throw new KontorException(
                     Code.AGENT_BUDGET_SPENT,

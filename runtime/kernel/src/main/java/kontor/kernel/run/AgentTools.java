@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
@@ -12,6 +13,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.run.AgentTool.Permitted;
 import kontor.kernel.run.AgentTool.Stopped;
 import kontor.kernel.run.AgentTool.Verdict;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.AgentPlan;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +25,20 @@ final class AgentTools {
 
     private final Steps steps;
     private final Map<String, AgentTool> tools = new LinkedHashMap<>();
+    private final SentMessages sent;
+    private final boolean hasTests;
     private @Nullable String lastRefusal;
 
-    AgentTools(AgentPlan plan, String agent, Steps steps, MessageSteps messages, EntitySteps entities) {
+    AgentTools(
+            AgentPlan plan, String agent, SentMessages sent, Steps steps, MessageSteps messages, EntitySteps entities) {
+        this.sent = sent;
+        this.hasTests = !plan.all(AgentPlan.Restriction.class).isEmpty();
         this.steps = steps;
         var verbs = plan.all(AgentPlan.Tool.class);
         var files = new ShownFiles(plan.files());
         var by = "agent:" + agent;
-        verbs.forEach(one -> add(new SendTool<>(one.verb(), one.description(), plan, by, files, steps, messages)));
+        verbs.forEach(
+                one -> add(new SendTool<>(one.verb(), one.description(), plan, by, files, sent, steps, messages)));
         plan.all(AgentPlan.Rows.class).forEach(rows -> add(new ListTool(rows, files, steps, entities)));
         for (var restriction : plan.all(AgentPlan.Restriction.class)) {
             var name = restriction.tool().name();
@@ -75,12 +83,14 @@ final class AgentTools {
     }
 
     /** Carries out the calls of a turn in their order, and returns a result or an error for each. */
-    ArrayNode call(JsonNode calls) {
+    ArrayNode call(JsonNode calls, @Nullable AgentMemory memory) {
         var results = Json.list();
         for (var call : calls) {
             var tool = call.path("tool").asText();
             var result = Json.object().put("id", call.path("id").asText()).put("tool", tool);
             var outcome = switch (judge(tool, call.path("arguments"), results.size())) {
+                case Permitted(var action)
+                when memory != null && tools.get(tool) instanceof SendTool<?> -> remembered(action, call, memory);
                 case Permitted(var action) -> action.get();
                 case Stopped stopped -> stop(result.deepCopy(), stopped);
             };
@@ -97,6 +107,32 @@ final class AgentTools {
         return results;
     }
 
+    private static Outcome remembered(Supplier<Outcome> action, JsonNode call, AgentMemory memory) {
+        var tool = call.path("tool").asText();
+        Outcome outcome;
+        try {
+            outcome = action.get();
+        } catch (KontorException failed) {
+            memory.called(tool, call.path("arguments"), "failed, and may be done in part");
+            throw failed;
+        }
+        memory.called(
+                tool,
+                call.path("arguments"),
+                switch (outcome) {
+                    case Done(var value) -> Json.text(value);
+                    case Refused(var code, var _) -> "refused with " + code;
+                });
+        return outcome;
+    }
+
+    /** Lets the last calls take effect, so that the tests of the next question see them. */
+    void finish() {
+        if (hasTests) {
+            sent.await();
+        }
+    }
+
     private Verdict judge(String name, JsonNode arguments, int earlierCalls) {
         var tool = tools.get(name);
         if (tool == null) {
@@ -107,6 +143,7 @@ final class AgentTools {
             return new Stopped(
                     Code.AGENT_CALL_FORBIDDEN, "a turn has at most " + MAX_CALLS + " calls; repeat this one later");
         }
+        sent.await();
         return arguments instanceof ObjectNode object
                 ? tool.judge(object)
                 : new Stopped(Code.AGENT_ARGUMENTS_MISFIT, "the arguments are not a JSON object");

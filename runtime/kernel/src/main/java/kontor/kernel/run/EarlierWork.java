@@ -128,7 +128,8 @@ final class EarlierWork {
                     SETTING,
                     SQL_QUERY -> Role.READ;
             case SLEEP -> Role.PAUSE;
-            case ROW, BRANCH, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED -> Role.NONE;
+            case ROW, BRANCH, SETTLED, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED ->
+                Role.NONE;
         };
     }
 

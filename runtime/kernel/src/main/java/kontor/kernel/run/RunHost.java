@@ -70,6 +70,9 @@ public interface RunHost {
         return false;
     }
 
+    /** Lets other runs work for about this long, and keeps the thread and the turn. It is no step. */
+    default void pause(Duration duration) {}
+
     /** Returns when progress has its place in the shard's log. */
     void record(Progress progress);
 

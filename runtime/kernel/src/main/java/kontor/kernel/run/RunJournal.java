@@ -387,6 +387,13 @@ final class RunJournal {
         return levels.isNext(next) || (step != null && !kind.is(step));
     }
 
+    /** Whether the next step is recorded, and of another kind or target. */
+    boolean continuesOtherThan(StepKind kind, String target) {
+        return continuesOtherThan(kind)
+                || (recorded.get(next) instanceof StepRecord step
+                        && !step.target().equals(target));
+    }
+
     /** Returns the time when the next step first began: now, unless it is recorded. */
     Instant nextStartedAt() {
         var step = recorded.get(next);

@@ -38,6 +38,8 @@ final class SendTool<P> implements AgentTool {
     private final MessageSteps messages;
     private final ToolConsent consent;
     private final ShownFiles files;
+    private final SentMessages sent;
+    private final boolean isAnyCallTested;
     private final String by;
     private final ObjectNode fixed = Json.object();
 
@@ -47,6 +49,7 @@ final class SendTool<P> implements AgentTool {
             AgentPlan plan,
             String by,
             ShownFiles files,
+            SentMessages sent,
             Steps steps,
             MessageSteps messages) {
         this.verb = verb;
@@ -54,7 +57,9 @@ final class SendTool<P> implements AgentTool {
         this.files = files;
         this.model = sendable(verb, steps);
         this.messages = messages;
-        this.consent = new ToolConsent(verb, plan);
+        this.consent = new ToolConsent(verb, plan, sent, steps.journal());
+        this.sent = sent;
+        this.isAnyCallTested = !plan.all(AgentPlan.Restriction.class).isEmpty();
         this.by = by;
         plan.all(AgentPlan.Fixed.class).stream()
                 .filter(one -> one.tool().name().equals(verb.name()))
@@ -165,13 +170,17 @@ final class SendTool<P> implements AgentTool {
 
     private Outcome send(P payload) {
         if (verb instanceof Command<P, ?> command) {
+            // Its rule may send further messages, which only a test needs to wait for.
+            if (isAnyCallTested) {
+                sent.addNext(verb.name());
+            }
             return answer(messages.ask(command, payload));
         }
-        if (verb instanceof Action<P> action) {
-            messages.act(action, payload, null);
-        } else {
-            messages.send(verb, payload, null);
-        }
+        sent.add(
+                verb instanceof Action<P> action
+                        ? messages.act(action, payload, null)
+                        : messages.send(verb, payload, null),
+                verb.name());
         return new Done(Json.object().put("accepted", true));
     }
 

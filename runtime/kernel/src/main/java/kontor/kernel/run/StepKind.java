@@ -52,6 +52,8 @@ public enum StepKind {
     NEXT("next", Request.WAITS, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
     /** Looks for a message that ends a sleep whose time was already over. */
     ARRIVED("arrived", Request.VALUE, Answer.MESSAGE, Repeated.NEVER, Shown.AS_TARGET),
+    /** Waits for the runs of the actions and events that an agent has sent. */
+    SETTLED("settled", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     /** Lists the messages of a batch. */
     BATCH("batch", Request.OWN, Answer.OWN, Repeated.NEVER, Shown.AS_TARGET),
     /** Reads the data of a batch's messages. */

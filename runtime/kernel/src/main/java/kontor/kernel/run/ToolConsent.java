@@ -19,12 +19,16 @@ import org.jspecify.annotations.Nullable;
 /** The tests and approvals that the calls of one tool need. All tests come first, so that nobody is asked in vain. */
 final class ToolConsent {
     private final Verb<?> verb;
+    private final SentMessages sent;
+    private final RunJournal journal;
     private final List<Restriction> restrictions;
 
     /** A model could get round a person's no with smaller calls that need no approval, so it holds for the whole question. */
     private @Nullable Stopped rejection;
 
-    ToolConsent(Verb<?> verb, AgentPlan plan) {
+    ToolConsent(Verb<?> verb, AgentPlan plan, SentMessages sent, RunJournal journal) {
+        this.sent = sent;
+        this.journal = journal;
         this.verb = verb;
         this.restrictions = plan.all(Restriction.class).stream()
                 .filter(one -> one.tool().name().equals(verb.name()))
@@ -47,6 +51,7 @@ final class ToolConsent {
                 var decision = Do.user.decide(showing(approval.question(), payload));
                 rejection = decision.approved() ? null : rejected(decision);
                 // The rows that the tests have read may have changed during the wait.
+                sent.await();
                 stopped = rejection == null ? failedTest(payload) : rejection;
             }
         }
@@ -55,19 +60,31 @@ final class ToolConsent {
 
     private @Nullable Stopped failedTest(Object payload) {
         for (var restriction : restrictions) {
+            int before = journal.next();
             if (restriction instanceof Guard<?> guard && !allows(guard, payload)) {
                 return new Stopped(Code.AGENT_CALL_FORBIDDEN, guard.otherwise());
             }
+            if (mayBeOutdated(before)) {
+                return new Stopped(
+                        Code.AGENT_CALL_FORBIDDEN,
+                        "an earlier call has not been carried out yet, so this one cannot be checked; do not repeat either");
+            }
         }
         return null;
+    }
+
+    /** Whether a test that began at this step has read data which an earlier call has yet to change. */
+    private boolean mayBeOutdated(int before) {
+        return journal.next() > before && sent.isPendingFor(verb.name());
     }
 
     private static <P> boolean allows(Guard<P> guard, Object payload) {
         return passes(guard.test(), guard.tool().payload().cast(payload), false);
     }
 
-    private static <P> boolean applies(Approval<P> approval, Object payload) {
-        return passes(approval.when(), approval.tool().payload().cast(payload), true);
+    private <P> boolean applies(Approval<P> approval, Object payload) {
+        int before = journal.next();
+        return passes(approval.when(), approval.tool().payload().cast(payload), true) || mayBeOutdated(before);
     }
 
     // The model chooses the ids that a test looks up, so a refusal there is no fault of the rule.

@@ -33,7 +33,10 @@ class AgentTest {
                 var desk = stage.operator();
                 desk.write("POST", "/runs/" + cancelled + "/cancel", "");
                 desk.awaitState(cancelled, "cancelled");
-                Yard.approve(desk, cancelled);
+                var task = "/db/" + Yard.taskOf(desk, cancelled);
+                Operator.await(
+                        () -> desk.get(task),
+                        one -> one.at("/state/state").asText().equals("expired"));
                 stage.deploy(Yard.SOURCES
                         .edit("public record Book(", "@Was(\"book\") public record Reserve(")
                         .edit("$.Rental.book", "$.Rental.reserve"));

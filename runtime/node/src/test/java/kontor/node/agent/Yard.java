@@ -108,11 +108,14 @@ public final class Yard implements AutoCloseable {
 
     /** Approves the call that a run waits for. */
     public static void approve(Operator desk, String run) {
-        var task = desk.get("/runs/" + run).findValuesAsText("target").stream()
+        desk.write("POST", "/db/" + taskOf(desk, run) + "/complete", "{'outcome':'approved'}");
+    }
+
+    static String taskOf(Operator desk, String run) {
+        return desk.get("/runs/" + run).findValuesAsText("target").stream()
                 .filter(target -> target.startsWith("Task/"))
                 .findFirst()
                 .orElseThrow();
-        desk.write("POST", "/db/" + task + "/complete", "{'outcome':'approved'}");
     }
 
     @Override

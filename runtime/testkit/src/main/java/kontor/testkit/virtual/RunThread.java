@@ -69,6 +69,8 @@ final class RunThread {
         /** Requests the store, once it reflects all of the shard's decisions. */
         record Query() implements Request {}
 
+        record Pause(Duration duration) implements Request {}
+
         record Entity(EntityRequest request) implements Request {}
 
         record Call(Witness.Call call, @Nullable CallAttempt attempt) implements Request {}

@@ -1,6 +1,7 @@
 package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,11 @@ final class VirtualHost implements RunHost {
         if (thread.cancelled) {
             thread.ask(new Request.Cancel(progress));
         }
+    }
+
+    @Override
+    public void pause(Duration duration) {
+        thread.ask(new Request.Pause(duration));
     }
 
     @Override

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes the rule bodies of a virtual shard, and carries out their requests. */
 final class VirtualRuns {
+    private static final int ROUNDS_OF_A_PAUSE = 50;
+
     private final VirtualShard shard;
     private final VirtualNode node;
     private final VirtualContext context;
@@ -173,6 +175,7 @@ final class VirtualRuns {
                 shard.tell(new ShardCommand.Cancelled(run, thread.token, progress));
             }
             case Request.Reply(var step, var patient) -> reply(thread, step, patient);
+            case Request.Pause(var duration) -> pause(thread, duration);
             case Request.Entity(var request) -> entity(thread, request);
             case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
             case Request.Call(var call, var attempt) ->
@@ -180,6 +183,23 @@ final class VirtualRuns {
             case Request.Own(var code) -> whenDurable(thread, () -> shard.task(() -> execute(thread, code)));
             case Request.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
         }
+    }
+
+    // Work takes no virtual time, so a rehearsal must not depend on time passing while there is any.
+    private void pause(RunThread thread, Duration duration) {
+        var run = thread.run;
+        long token = thread.token;
+        long asked = thread.asked;
+        Runnable wake = shard.alive(() -> answered(run, token, asked, duration));
+        if (context.hasTasks()) {
+            afterOthers(ROUNDS_OF_A_PAUSE, wake);
+        } else {
+            context.timers.at(context.now().plus(duration), wake);
+        }
+    }
+
+    private void afterOthers(int rounds, Runnable action) {
+        context.task(rounds > 0 && context.hasTasks() ? () -> afterOthers(rounds - 1, action) : action);
     }
 
     private void entity(RunThread thread, EntityRequest request) {
