@@ -15,6 +15,7 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.guard.Fence;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.BusinessCode;
@@ -99,6 +100,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                     "a jar of " + originals + " cannot be read: " + e.getMessage() + "; build or copy it again",
                     e);
         }
+        Fence.adopt(loader);
         try {
             return declaredIn(loader);
         } catch (RuntimeException e) {

@@ -23,8 +23,10 @@ function useForecast(days, subject) {
   return { report: data, status: error ? h(Failure, { error }) : data ? null : h("p", { class: "faint", role: "status" }, `Working: ${progress}`) };
 }
 
-const sums = (work) => Object.entries(work.sums).map(([field, sum]) => h("div", { key: field }, `${field} ${grouped(sum)}`));
-const cells = (work) => [h("a", { href: link.runs(work.rule) }, work.rule), ...COUNTS.map(([name]) => grouped(work[name])), sums(work)];
+// The name of a sum ends in its currency only if its field has several.
+const titled = (report, field) => (field.includes(" ") ? field : [field, report.currencies[field]].filter(Boolean).join(" "));
+const sums = (report, work) => Object.entries(work.sums).map(([field, sum]) => h("div", { key: field }, `${titled(report, field)} ${grouped(sum)}`));
+const cells = (report, work) => [h("a", { href: link.runs(work.rule) }, work.rule), ...COUNTS.map(([name]) => grouped(work[name])), sums(report, work)];
 const columns = [{ title: "Rule" }, ...COUNTS.map(([, title]) => ({ title, class: "number" })), { title: "Sums" }];
 
 function Caveats({ report }) {
@@ -36,7 +38,7 @@ function Caveats({ report }) {
 function Plots({ report }) {
   const labels = report.days.map((day) => day.day.slice("2026-".length));
   const fields = [...new Set(report.rules.flatMap((work) => Object.keys(work.sums)))].sort();
-  const series = [...COUNTS.map(([name, title]) => [title, (day) => day[name]]), ...fields.map((field) => [field, (day) => day.sums[field] ?? 0])];
+  const series = [...COUNTS.map(([name, title]) => [title, (day) => day[name]]), ...fields.map((field) => [titled(report, field), (day) => day.sums[field] ?? 0])];
   const plots = series.map(([title, value]) => ({ title, key: title, labels, values: report.days.map(value) }));
   return h("div", { class: "split charts" }, plots.filter((plot) => plot.values.some((value) => Number(String(value)) !== 0)).map((plot) => h(Bars, plot)));
 }
@@ -44,12 +46,12 @@ function Plots({ report }) {
 function Business({ days }) {
   const { report, status } = useForecast(days);
   if (status) return status;
-  const byDay = report.days.flatMap((day) => day.rules.map((work) => ({ key: `${day.day} ${work.rule}`, cells: [day.day, ...cells(work)] })));
+  const byDay = report.days.flatMap((day) => day.rules.map((work) => ({ key: `${day.day} ${work.rule}`, cells: [day.day, ...cells(report, work)] })));
   return [
     h(Caveats, { report }),
     h(Plots, { report }),
     h("h2", null, "By rule"),
-    h(Table, { columns, rows: report.rules.map((work) => ({ key: work.rule, cells: cells(work) })), empty: "Nothing is promised for these days." }),
+    h(Table, { columns, rows: report.rules.map((work) => ({ key: work.rule, cells: cells(report, work) })), empty: "Nothing is promised for these days." }),
     byDay.length ? [h("h2", null, "By day (UTC)"), h(Table, { columns: [{ title: "Day" }, ...columns], rows: byDay })] : null,
   ];
 }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kontor.kernel.guard.Fence;
 import kontor.node.Businesses;
 import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.NodeFileReader;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.cli.client.NodePast;
 import kontor.node.cli.terminal.MomentConverter;
@@ -118,7 +119,7 @@ final class BacktestCommand extends WhatIfCommand {
                     ? StoredProduction.use(
                             config, (production, _) -> backtest(production, candidate, config, fence, rows))
                     : backtest(
-                            new Production(new NodePast(client), new NodeInventory(client)),
+                            new Production(new NodePast(client), new NodeInventory(client), new NodeFileReader(client)),
                             candidate,
                             config,
                             fence,

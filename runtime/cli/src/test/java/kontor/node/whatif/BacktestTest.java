@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kontor.kernel.file.NoFiles;
 import kontor.kernel.port.Futures;
 import kontor.kernel.provision.Settings;
 import kontor.kernel.release.StoredPast;
@@ -326,9 +327,13 @@ class BacktestTest {
             var past = new StoredPast(node.store(), model, InstantSource.system(), 0, Duration.ZERO, true);
             var release = new Release(model, Settings.NONE, _ -> Optional.empty());
 
-            var report = Fenced.inCommand(
-                    fence -> new Backtest(new Production(past, inventory), release, Instant.EPOCH, null, _ -> {})
-                            .run(fence, null));
+            var report = Fenced.inCommand(fence -> new Backtest(
+                            new Production(past, inventory, ProductionFiles.of(() -> NoFiles.GIVEN)),
+                            release,
+                            Instant.EPOCH,
+                            null,
+                            _ -> {})
+                    .run(fence, null));
 
             assertThat(report.notes()).singleElement().asString().contains("pruned");
             assertThat(report.sums())

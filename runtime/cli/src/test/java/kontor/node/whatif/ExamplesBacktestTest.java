@@ -28,6 +28,7 @@ import kontor.node.Businesses;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.NodeFileReader;
 import kontor.node.cli.client.NodeInventory;
 import kontor.node.cli.client.NodePast;
 import kontor.node.libraries.WorkshopExample;
@@ -65,7 +66,8 @@ class ExamplesBacktestTest {
             }
             load(operator).parallelStream().forEach(message -> operator.call("POST", "/events", message));
             node.settle();
-            var production = new Production(new NodePast(client), new NodeInventory(client));
+            var production =
+                    new Production(new NodePast(client), new NodeInventory(client), new NodeFileReader(client));
             var model = new Candidate(Businesses.of(List.of(classes))).modelFor(production.inventory());
 
             var report = backtest(production, renamed(model));
@@ -152,7 +154,8 @@ class ExamplesBacktestTest {
             story.play(first);
             storyThen.play(second);
             List.of(first, second).forEach(QuietNode::settle);
-            var production = new Production(new NodePast(client), new NodeInventory(client));
+            var production =
+                    new Production(new NodePast(client), new NodeInventory(client), new NodeFileReader(client));
             var model = model(edited, production);
 
             var same = backtest(production, renamed(model(jar, production)));

@@ -1,6 +1,8 @@
 package kontor.kernel.guard;
 
 import java.lang.invoke.MethodType;
+import java.lang.ref.Cleaner;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +29,18 @@ public final class Fence implements AutoCloseable {
 
     private static final String STOPPED = " was stopped, because this code is only being tried";
 
+    private static final ScopedValue<Fence> ADOPTING = ScopedValue.newInstance();
+    private static final Cleaner CLEANER = Cleaner.create();
+
     private final Predicate<Class<?>> encloses;
     private final Set<String> stopped = new LinkedHashSet<>();
     private @Nullable String latest;
 
-    private Fence(Predicate<Class<?>> encloses) {
+    /** The fence that reports the calls which this one stops. */
+    private final Fence reporter;
+
+    private Fence(Predicate<Class<?>> encloses, @Nullable Fence reporter) {
+        this.reporter = reporter == null ? this : reporter;
         this.encloses = encloses;
     }
 
@@ -60,13 +70,33 @@ public final class Fence implements AutoCloseable {
         return raise(_ -> isInside.getAsBoolean());
     }
 
+    /** Does work during which every release that the calling thread loads is {@linkplain #adopt adopted} by this fence. */
+    public <T> T adopting(Supplier<T> work) {
+        return ScopedValue.where(ADOPTING, this).call(work::get);
+    }
+
+    /**
+     * Stops the calls of a new loader's classes on every thread, if it is created for code that is only being tried. That lasts as long as
+     * the loader, because a task that the code has scheduled may outlive the trial.
+     */
+    public static void adopt(ClassLoader release) {
+        if (ADOPTING.isBound()) {
+            var weak = new WeakReference<>(release);
+            var fence = new Fence(
+                    caller -> caller.getClassLoader() != null && weak.refersTo(caller.getClassLoader()),
+                    ADOPTING.get());
+            STANDING.add(fence);
+            CLEANER.register(release, fence::close);
+        }
+    }
+
     /** Whether the error of a run says that a fence has stopped it. */
     public static boolean hasCaused(String error) {
         return error.contains(STOPPED);
     }
 
     private static Fence raise(Predicate<Class<?>> encloses) {
-        var fence = new Fence(encloses);
+        var fence = new Fence(encloses, null);
         STANDING.add(fence);
         return fence;
     }
@@ -107,7 +137,7 @@ public final class Fence implements AutoCloseable {
                 .toList();
         if (!fences.isEmpty()) {
             var located = call + " (" + caller.getFileName() + ":" + caller.getLineNumber() + ")";
-            fences.forEach(fence -> fence.note(located));
+            fences.forEach(fence -> fence.reporter.note(located));
             throw new Stopped(located);
         }
     }

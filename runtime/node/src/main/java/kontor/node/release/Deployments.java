@@ -28,7 +28,7 @@ import kontor.node.Businesses;
 import kontor.node.config.NodeConfig;
 import kontor.node.whatif.NodeForecasts;
 import kontor.node.whatif.Production;
-import kontor.node.whatif.Release;
+import kontor.node.whatif.ProductionFiles;
 import kontor.pekko.LiveModel;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -153,12 +153,11 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
                 .withForesight(forecasts(live.get()));
     }
 
-    // The copy gets a model of its own, which forwards nothing to subscribers.
     private NodeForecasts forecasts(Model model) {
         var past = new StoredPast(store, model, PekkoNode.CLOCK, config.node().shards(), config.retention(), true);
-        var release =
-                new Release(model.in(model.deployment()), provisions.settings(), id -> loader.modelIfKept(id, model));
-        return new NodeForecasts(new Production(past, inventory), release);
+        return new NodeForecasts(
+                new Production(past, inventory, ProductionFiles.of(() -> files)),
+                new ForecastCode(loader, running.release(), model, provisions.settings()));
     }
 
     /** Notifies a listener of each release after the one that it knows. */

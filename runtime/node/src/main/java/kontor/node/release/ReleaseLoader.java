@@ -19,6 +19,7 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Loads retained releases from the store on demand, each in its own class loader on top of this node's SDK, and unloads
@@ -31,6 +32,7 @@ final class ReleaseLoader {
     private final Map<String, Loaded> loaded = new ConcurrentHashMap<>();
     private final Path data;
     private @Nullable Path folder;
+    private boolean isSeparate;
 
     /** A release in memory. */
     static final class Loaded {
@@ -48,6 +50,18 @@ final class ReleaseLoader {
     ReleaseLoader(ReleaseStore store, Path data) {
         this.store = store;
         this.data = data;
+    }
+
+    /** Returns a loader whose releases share their jars with this one's, but no class. */
+    synchronized ReleaseLoader separate() {
+        var other = new ReleaseLoader(store, data);
+        other.isSeparate = true;
+        try {
+            other.folder = folder();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return other;
     }
 
     /** Refused with KON-1035 if the release cannot be loaded, or KON-3xxx if the failure may be temporary. */
@@ -91,7 +105,7 @@ final class ReleaseLoader {
             var businesses = Businesses.loadCopies(jars);
             var one = new Loaded(businesses, businesses.code());
             loaded.put(id, one);
-            LOG.info("release {} is loaded from the store", id);
+            LOG.atLevel(isSeparate ? Level.DEBUG : Level.INFO).log("release {} is loaded from the store", id);
             return one;
         } catch (RuntimeException | LinkageError e) {
             throw new KontorException(

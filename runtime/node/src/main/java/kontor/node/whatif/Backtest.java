@@ -78,6 +78,7 @@ public final class Backtest {
                     recording,
                     edit,
                     since,
+                    fence,
                     time -> progress.accept("playing " + Forecast.day(time) + ": message " + played + " of "
                             + recording.cues().size()));
             carried.runs()
@@ -99,6 +100,7 @@ public final class Backtest {
             var rows = new RowComparison(past, model, findings, end);
             rows.compare(copy, corrections, progress);
             fence.stopped().forEach(call -> notes.add(call + " is called outside a step, and was stopped"));
+            notes.addAll(findings.gaps.notes());
             return new BacktestReport(
                     start,
                     end,
@@ -133,6 +135,7 @@ public final class Backtest {
         var copy = new Copy(
                 release,
                 new StartingRows(past, model, since, recording::written),
+                new CopyFiles(production.files(), true),
                 contents,
                 carried.kept(),
                 start,

@@ -51,6 +51,8 @@ public record BacktestReport(
     /**
      * A numeric field, added up over the rows in which it differs.
      *
+     * @param currency the currency of these amounts; null if the field has none
+     * @param assumedRows the rows among them that rest on an assumed answer
      * @param by the first indexed text field of the noun, such as {@code account}; null if it has none
      * @param owners the number of different values of that field among these rows
      * @param days the difference by the day on which a row first differed
@@ -58,10 +60,12 @@ public record BacktestReport(
     public record Sum(
             String noun,
             String field,
+            @Nullable String currency,
             BigDecimal was,
             BigDecimal wouldBe,
             BigDecimal difference,
             long rows,
+            long assumedRows,
             @Nullable String by,
             long owners,
             Map<String, BigDecimal> days) {}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import kontor.kernel.guard.Fence;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Comparison implements Copy.Script {
     final Model model;
     final Findings findings;
+    final Fence fence;
 
     private final Recording recording;
     private final Edit edit;
@@ -39,8 +41,8 @@ final class Comparison implements Copy.Script {
     /** By their causes in the copy, the steps that have not passed on their messages as in production. */
     private final Map<String, Link> links = new HashMap<>();
 
-    /** By their causes, the recorded runs that are omitted unless they begin before the copy rests; and the rules that they count for. */
-    private final Map<String, String> expected = new LinkedHashMap<>();
+    /** By their causes, the recorded runs that are omitted unless they begin before the copy rests. */
+    private final Map<String, Omission> expected = new LinkedHashMap<>();
 
     private final PriorityQueue<Action> actions = new PriorityQueue<>(Comparator.comparing(Action::at));
     private @Nullable Copy copy;
@@ -49,10 +51,14 @@ final class Comparison implements Copy.Script {
     /** A step of the copy: the cause under which production has its runs, if it has the step, and the standing of these runs. */
     private record Link(@Nullable String cause, Standing standing) {}
 
+    /** The rule for which the omitted work of built-in rules counts, and whether the omission rests on an assumed answer. */
+    record Omission(String rule, boolean isGuess) {}
+
     /** An operator's action on a run. */
     record Action(Instant at, String run, Gateway.Operation operation) {}
 
-    Comparison(Model model, Recording recording, Edit edit, Instant since, Consumer<Instant> progress) {
+    Comparison(Model model, Recording recording, Edit edit, Instant since, Fence fence, Consumer<Instant> progress) {
+        this.fence = fence;
         this.since = since;
         this.model = model;
         this.findings = new Findings();
@@ -171,6 +177,7 @@ final class Comparison implements Copy.Script {
     // A run that an operator retries has ended before, and all its steps have been judged.
     @Override
     public Guide guide(Ticket ticket) {
+        var _ = fence.takeLatest();
         return traces.computeIfAbsent(
                 ticket.run().id(),
                 _ -> new Trace(
@@ -195,14 +202,14 @@ final class Comparison implements Copy.Script {
         }
         // The write may cross no edge any more.
         if (cause != null && step.writes() && standing.isAffected() && standing.doubt() == null) {
-            expected.put(cause, rule);
+            expected.put(cause, new Omission(rule, standing.isGuess()));
         }
     }
 
     /** Omits the rows that an {@code each} has not visited, if the edit has reached it. */
     void rowsEnded(String run, int recordedStep, String rule, Standing standing) {
         if (standing.isAffected() && standing.doubt() == null) {
-            omit(Recording.cause(run, recordedStep), rule);
+            omit(Recording.cause(run, recordedStep), new Omission(rule, standing.isGuess()));
         }
     }
 
@@ -239,7 +246,7 @@ final class Comparison implements Copy.Script {
         for (var twin : recording.takeAll(link.cause(), message)) {
             var standing = with(link.standing(), twin, message);
             if (standing.doubt() == null && (standing.isAffected() || edit.concerns(twin.run()))) {
-                omit(twin, rules.of(twin.run(), twin.message()));
+                omit(twin, new Omission(rules.of(twin.run(), twin.message()), standing.isGuess()));
             } else {
                 lose(twin, Objects.requireNonNullElse(standing.doubt(), Reason.RACE));
             }
@@ -247,17 +254,24 @@ final class Comparison implements Copy.Script {
     }
 
     /** Takes the runs of a cause as not happening, because of the edit. */
-    void omit(String cause, String rule) {
-        recording.takeAll(cause).forEach(twin -> omit(twin, rule));
+    void omit(String cause, Omission omission) {
+        recording.takeAll(cause).forEach(twin -> omit(twin, omission));
     }
 
-    private void omit(OpenRun twin, String asker) {
-        var rule = Manifest.isBuiltIn(twin.run().rule()) ? asker : twin.run().rule();
+    private void omit(OpenRun twin, Omission asked) {
+        var rule = Manifest.isBuiltIn(twin.run().rule())
+                ? asked.rule()
+                : twin.run().rule();
         findings.reach(twin.run().type());
         for (var step : twin.steps()) {
-            findings.differs(rule, step.startedAt(), Step.of(step), null);
-            omit(Recording.cause(twin.run().id(), step.index()), rule);
+            findings.differs(rule, step.startedAt(), Step.of(step), null, asked.isGuess());
+            omit(Recording.cause(twin.run().id(), step.index()), new Omission(rule, asked.isGuess()));
         }
+    }
+
+    /** Takes the runs of a cause as not reproduced. */
+    void lose(String cause, Reason reason) {
+        recording.takeAll(cause).forEach(twin -> lose(twin, reason));
     }
 
     /** Takes a recorded run, and the runs that it has caused, as not reproduced. */
@@ -268,7 +282,7 @@ final class Comparison implements Copy.Script {
                 "run " + twin.run().id());
         for (var step : twin.steps()) {
             findings.doubt(Step.of(step), reason);
-            recording.takeAll(Recording.cause(twin.run().id(), step.index())).forEach(child -> lose(child, reason));
+            lose(Recording.cause(twin.run().id(), step.index()), reason);
         }
     }
 
@@ -292,8 +306,9 @@ final class Comparison implements Copy.Script {
     void finish() {
         states.forEach((run, last) -> Objects.requireNonNull(traces.get(run)).abandon(last));
         for (var twin = recording.takeNext(); twin != null; twin = recording.takeNext()) {
-            if (linkOf(twin.message()).standing().isShifted() || edit.explainsAbsence(twin)) {
-                omit(twin, rules.of(twin.run(), twin.message()));
+            var standing = linkOf(twin.message()).standing();
+            if (standing.isShifted() || edit.explainsAbsence(twin)) {
+                omit(twin, new Omission(rules.of(twin.run(), twin.message()), standing.isGuess()));
             } else {
                 lose(twin, isErased(twin) ? Reason.FORGOTTEN : Reason.RACE);
             }

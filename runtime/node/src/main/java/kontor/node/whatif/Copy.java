@@ -85,6 +85,7 @@ final class Copy {
     Copy(
             Release release,
             StartingRows rows,
+            CopyFiles files,
             List<ShardEvent> contents,
             Map<String, Model> kept,
             Instant start,
@@ -96,7 +97,7 @@ final class Copy {
         if (!contents.isEmpty()) {
             await(store.write(new ShardRecord(0, 1, 1, contents)));
         }
-        var world = new SwitchedOff(script, release.settings(), this::now);
+        var world = new SwitchedOff(script, release.settings(), files, this::now);
         this.node = new VirtualNode(SHAPE, model, store, world, FRUGAL, new Watcher(), start);
         kept.forEach(node::keep);
     }

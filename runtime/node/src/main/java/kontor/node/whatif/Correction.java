@@ -18,7 +18,7 @@ public record Correction(
         NONE,
         /** Somebody has changed it manually since it first differed, or anything has after the period. */
         CHANGED,
-        /** A run has written it after an answer that was made up. */
+        /** It may rest on an answer that was made up, or on the result of a step that could not be compared. */
         ASSUMED
     }
 }

@@ -7,7 +7,7 @@ import kontor.kernel.guard.Brake;
 import kontor.kernel.guard.Fence;
 import kontor.testkit.virtual.CodeThreads;
 
-/** Stops the calls that a business makes outside its steps while it runs in a copy. */
+/** Stops the calls that a business makes outside its steps while it runs in a copy. A release that the work loads is stopped on every thread. */
 public final class Fenced {
     private static final InheritableThreadLocal<Object> COMMAND = new InheritableThreadLocal<>();
 
@@ -21,7 +21,7 @@ public final class Fenced {
             return CompletableFuture.supplyAsync(
                             () -> {
                                 COMMAND.set(mark);
-                                return work.apply(fence);
+                                return fence.adopting(() -> work.apply(fence));
                             },
                             Thread::startVirtualThread)
                     .join();
@@ -36,7 +36,7 @@ public final class Fenced {
      */
     static <T> T inNode(Function<Fence, T> work) {
         try (var fence = Fence.where(() -> CodeThreads.isCurrent() && Brake.mayStop(new Throwable().getStackTrace()))) {
-            return work.apply(fence);
+            return fence.adopting(() -> work.apply(fence));
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import kontor.kernel.model.Json;
+import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Difference;
 import kontor.node.whatif.BacktestReport.Example;
 import kontor.node.whatif.BacktestReport.Kind;
@@ -32,6 +33,10 @@ final class Findings {
     private final Map<LocalDate, Long> days = new TreeMap<>();
     private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
     long assumed;
+    final Gaps gaps = new Gaps();
+
+    /** The nouns and the types of messages whose contents or answers may rest on an assumed answer. */
+    private final Set<String> guessed = new HashSet<>();
 
     /** The rule that has first written an entity differently, and when. */
     record Reach(String rule, Instant at) {}
@@ -51,14 +56,21 @@ final class Findings {
     }
 
     /** Notes that a step is added, removed or changed because of the edit. */
-    void differs(String rule, Instant at, @Nullable Step was, @Nullable Step wouldBe) {
+    void differs(String rule, Instant at, @Nullable Step was, @Nullable Step wouldBe, boolean isGuess) {
         var step = wouldBe == null ? Objects.requireNonNull(was) : wouldBe;
         if (step.writes()) {
             var row = step.row();
+            if (isGuess) {
+                madeUp.add(row);
+                guessed.add(row.noun());
+            }
             reached.putIfAbsent(row, new Reach(rule, at));
             nouns.add(row.noun());
         } else if (step.sends()) {
             sent.add(step.target());
+            if (isGuess) {
+                guessed.add(step.target());
+            }
         } else if (step.isMail() || step.isCall()) {
             add(rule, step.isMail() ? Kind.MAIL : Kind.CALL, at, new Example(step.title(), shown(was), shown(wouldBe)));
         }
@@ -122,9 +134,17 @@ final class Findings {
         return doubtful.get(row);
     }
 
-    /** Notes that the values of a write may come from an answer that nobody has given. */
-    void madeUp(Step write) {
-        madeUp.add(write.row());
+    /** Notes that the answers to messages of a type may rest on an assumed answer. */
+    void guessed(String type) {
+        guessed.add(type);
+    }
+
+    /** Whether the outcome of a step in the copy may rest on an answer that another run has assumed. */
+    boolean mayGetGuess(Step step) {
+        if (step.writes() || step.readsEntity()) {
+            return madeUp.contains(step.row());
+        }
+        return guessed.contains(step.startsRows() && !step.readsRows() ? EachPage.TYPE : step.target());
     }
 
     boolean isMadeUp(Row row) {

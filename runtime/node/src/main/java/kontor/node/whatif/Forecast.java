@@ -22,8 +22,10 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.ShardEvent;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a copy of the present run on, without new messages, and counts its effects by day and rule. */
@@ -42,15 +44,22 @@ public final class Forecast implements Copy.Script {
     private final Map<LocalDate, Map<String, Tally>> days = new TreeMap<>();
     private final List<ForecastReport.Effect> next = new ArrayList<>();
     private final Map<String, ForecastReport.Failure> failures = new TreeMap<>();
-    private final Map<String, Long> unanswered = new TreeMap<>();
+    private final Gaps gaps = new Gaps();
     private final Instant from;
     private final Instant until;
     private final List<String> notes = new ArrayList<>();
     private final Copy copy;
+    private final Fence fence;
     private long assumed;
 
     private Forecast(
-            Production production, Release release, int length, @Nullable String subject, Consumer<String> progress) {
+            Production production,
+            Release release,
+            int length,
+            @Nullable String subject,
+            Fence fence,
+            Consumer<String> progress) {
+        this.fence = fence;
         var past = production.past();
         var overview = past.overview();
         this.model = release.model();
@@ -68,7 +77,13 @@ public final class Forecast implements Copy.Script {
                 .collect(Collectors.groupingBy(one -> one.run().rule(), TreeMap::new, Collectors.counting()))
                 .forEach((rule, count) -> notes.add(rule + ": no code can continue " + count + " of its runs"));
         this.copy = new Copy(
-                release, new StartingRows(past, model, null, _ -> List.of()), contents, carried.kept(), from, this);
+                release,
+                new StartingRows(past, model, null, _ -> List.of()),
+                new CopyFiles(production.files(), false),
+                contents,
+                carried.kept(),
+                from,
+                this);
     }
 
     /**
@@ -85,11 +100,11 @@ public final class Forecast implements Copy.Script {
             @Nullable String subject,
             Fence fence,
             Consumer<String> progress) {
-        var forecast = new Forecast(production, release, days, subject, progress);
+        var forecast = new Forecast(production, release, days, subject, fence, progress);
         forecast.copy.advanceTo(forecast.until);
         fence.stopped().forEach(call -> forecast.notes.add(call + " is called outside a step, and was stopped"));
-        forecast.unanswered.forEach((rule, count) -> forecast.notes.add(
-                rule + ": " + count + " of its runs are counted only up to a call whose answer cannot be made up"));
+        forecast.open.values().forEach(Follower::endsOpen);
+        forecast.notes.addAll(forecast.gaps.notes());
         return forecast.report();
     }
 
@@ -106,6 +121,7 @@ public final class Forecast implements Copy.Script {
 
     @Override
     public Guide guide(Ticket ticket) {
+        var _ = fence.takeLatest();
         var run = ticket.run();
         if (subject != null
                 && (subject.equals(run.subject())
@@ -122,6 +138,8 @@ public final class Forecast implements Copy.Script {
         private int counted = -1;
         private boolean counts;
         private boolean isCutShort;
+        private @Nullable Step step;
+        private @Nullable RunRecord last;
 
         Follower(RunRecord run, String rule) {
             this.run = run;
@@ -136,10 +154,12 @@ public final class Forecast implements Copy.Script {
 
         @Override
         public void begins(Step step) {
+            this.step = step;
             // A retry asks for its step again.
             counts = step.index() > counted
                     && concerns(step.isMail() ? step.request().path("to").asText() : null);
             counted = Math.max(counted, step.index());
+            noteStoppedCall();
             if (counts && step.isMail()) {
                 note(rule, "mail", step.title()).mails++;
             } else if (counts && step.isCall()) {
@@ -150,13 +170,41 @@ public final class Forecast implements Copy.Script {
         @Override
         public void assumes() {
             assumed += counts ? 1 : 0;
+            if (step != null && (step.asksModel() || step.kind() == StepKind.SEARCH)) {
+                skipsBody(true);
+            }
+        }
+
+        @Override
+        public void skipsBody(boolean hasResult) {
+            if (counts && hasResult && step != null) {
+                gaps.add(
+                        rule,
+                        "continue with a made-up result of " + step.title()
+                                + ", so their later effects and amounts are a guess",
+                        run.id());
+            }
+        }
+
+        // The rule may have caught the error, and continued with a fallback.
+        void noteStoppedCall() {
+            fence.takeLatest().filter(_ -> concerns(null)).ifPresent(call -> gaps.addStopped(rule, run.id(), call));
+        }
+
+        void endsOpen() {
+            if (last != null
+                    && last.error() != null
+                    && concerns(null)
+                    && (last.state() == RunState.RETRYING || last.state() == RunState.BLOCKED)) {
+                gaps.add(rule, "are still failing with " + last.error().code() + " at the end", run.id());
+            }
         }
 
         @Override
         public void lacksAnswer() {
             isCutShort = true;
             if (counts) {
-                unanswered.merge(rule, 1L, Long::sum);
+                gaps.add(rule, "are counted only up to a call whose answer cannot be made up", run.id());
             }
         }
     }
@@ -178,6 +226,9 @@ public final class Forecast implements Copy.Script {
             wrote(write);
         } else if (event instanceof ShardEvent.Moved(var run) && run.state().ended()) {
             ended(run, open.remove(run.id()));
+        } else if (event instanceof ShardEvent.Moved(var run) && open.get(run.id()) instanceof Follower follower) {
+            follower.last = run;
+            cutAtFile(run, follower);
         }
     }
 
@@ -194,9 +245,26 @@ public final class Forecast implements Copy.Script {
         }
     }
 
+    // The compensation that follows would not happen in production.
+    private void cutAtFile(RunRecord run, Follower follower) {
+        if (run.error() != null && Code.FILE_NOT_IN_COPY.is(run.error().code()) && follower.concerns(null)) {
+            gaps.add(follower.rule, "are counted only up to a file whose content the forecast does not have", run.id());
+            follower.isCutShort = true;
+        }
+    }
+
     private void ended(RunRecord run, @Nullable Follower follower) {
         var error = run.error();
-        if (follower != null && follower.concerns(null) && run.state() == RunState.FAILED && error != null) {
+        if (follower != null && error == null) {
+            follower.noteStoppedCall();
+        }
+        if (follower == null || error == null) {
+            return;
+        }
+        cutAtFile(run, follower);
+        if (follower.concerns(null) && run.state() == RunState.REFUSED) {
+            gaps.add(follower.rule, "would end early, refused with " + error.code(), run.id(), error.detail());
+        } else if (follower.concerns(null) && run.state() == RunState.FAILED) {
             failures.merge(
                     follower.rule + " " + error.code(),
                     new ForecastReport.Failure(follower.rule, error.code(), error.detail(), 1),
@@ -214,22 +282,35 @@ public final class Forecast implements Copy.Script {
     private ForecastReport report() {
         var totals = new TreeMap<String, Tally>();
         days.values().forEach(day -> day.forEach((rule, tally) -> totals.merge(rule, tally, Tally::plus)));
-        var all =
-                day(from).datesUntil(day(until).plusDays(1)).map(this::reportOf).toList();
+        var keys = new Tally.Keys(totals.values().stream().reduce(new Tally(), Tally::plus));
+        var all = day(from)
+                .datesUntil(day(until).plusDays(1))
+                .map(day -> reportOf(day, keys))
+                .toList();
         return new ForecastReport(
-                from, until, subject, all, work(totals), next, List.copyOf(failures.values()), assumed, notes);
+                from,
+                until,
+                subject,
+                all,
+                work(totals, keys),
+                keys.currencies(),
+                next,
+                List.copyOf(failures.values()),
+                assumed,
+                notes);
     }
 
-    private ForecastReport.Day reportOf(LocalDate day) {
+    private ForecastReport.Day reportOf(LocalDate day, Tally.Keys keys) {
         var byRule = days.getOrDefault(day, Map.of());
         var total = byRule.values().stream().reduce(new Tally(), Tally::plus);
-        return new ForecastReport.Day(day.toString(), total.mails, total.calls, total.writes, total.sums, work(byRule));
+        return new ForecastReport.Day(
+                day.toString(), total.mails, total.calls, total.writes, keys.sums(total), work(byRule, keys));
     }
 
-    private static List<ForecastReport.Work> work(Map<String, Tally> byRule) {
+    private static List<ForecastReport.Work> work(Map<String, Tally> byRule, Tally.Keys keys) {
         var work = new ArrayList<ForecastReport.Work>();
         byRule.forEach((rule, tally) ->
-                work.add(new ForecastReport.Work(rule, tally.mails, tally.calls, tally.writes, tally.sums)));
+                work.add(new ForecastReport.Work(rule, tally.mails, tally.calls, tally.writes, keys.sums(tally))));
         return work;
     }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject the id that it is limited to, if any
  * @param days every day of the period, in UTC
  * @param rules the totals of each rule
+ * @param currencies the currency of each sum that has one
  * @param next the first effects, in order
  * @param failures the runs that would fail, by rule and error
  * @param assumed the number of calls and steps whose answers are made up
@@ -23,12 +25,23 @@ public record ForecastReport(
         @Nullable String subject,
         List<Day> days,
         List<Work> rules,
+        Map<String, String> currencies,
         List<Effect> next,
         List<Failure> failures,
         long assumed,
         List<String> notes) {
+    /** The report of an earlier release has no currencies. */
+    public ForecastReport {
+        currencies = Objects.requireNonNullElse(currencies, Map.of());
+    }
 
-    /** One day. {@code sums} has the change of each decimal field, such as {@code Invoice.total}. */
+    /** Returns the name of a sum with its currency. */
+    public String titleOf(String sum) {
+        var currency = currencies.get(sum);
+        return currency == null || sum.endsWith(" " + currency) ? sum : sum + " " + currency;
+    }
+
+    /** One day. {@code sums} has the change of each decimal field, such as {@code Invoice.amount}, or {@code Invoice.amount JPY} if it has several currencies. */
     public record Day(
             String day, long mails, long calls, long writes, Map<String, BigDecimal> sums, List<Work> rules) {}
 

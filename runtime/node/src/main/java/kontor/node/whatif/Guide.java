@@ -23,6 +23,12 @@ interface Guide {
     /** Reports that the current step gets an answer that nobody has given. */
     void assumes();
 
+    /** Reports that the current step gets the id of a file, or a link, that exists only in the copy. */
+    default void assumesName() {}
+
+    /** Reports that the body of the current step is not executed. */
+    void skipsBody(boolean hasResult);
+
     /** Reports that no answer can be made up for the current step, so the run cannot go on as it would. */
     void lacksAnswer();
 }

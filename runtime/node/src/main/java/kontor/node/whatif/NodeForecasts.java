@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import kontor.ingress.Foresight;
 import kontor.kernel.model.Json;
 import kontor.kernel.release.Past;
@@ -33,7 +34,7 @@ public final class NodeForecasts implements Foresight {
     private static final double FULL = 0.7;
 
     private final Production production;
-    private final Release release;
+    private final Supplier<Release> release;
     private final Map<Question, Job> jobs = new LinkedHashMap<>();
     private final Lock turn = new ReentrantLock(true);
 
@@ -73,7 +74,8 @@ public final class NodeForecasts implements Foresight {
         }
     }
 
-    public NodeForecasts(Production production, Release release) {
+    /** Makes each forecast with code that is supplied inside its fence. */
+    public NodeForecasts(Production production, Supplier<Release> release) {
         this.production = production;
         this.release = release;
     }
@@ -125,8 +127,8 @@ public final class NodeForecasts implements Foresight {
             turn.lock();
             try {
                 job.reached("reading open runs");
-                job.report.complete(Fenced.inNode(fence ->
-                        Forecast.of(production, release, question.days(), question.subject(), fence, job::reached)));
+                job.report.complete(Fenced.inNode(fence -> Forecast.of(
+                        production, release.get(), question.days(), question.subject(), fence, job::reached)));
             } catch (RuntimeException | Error e) {
                 job.report.completeExceptionally(e);
             } finally {

@@ -8,5 +8,6 @@ import kontor.kernel.release.Past;
  *
  * @param past its messages, runs and entities
  * @param inventory its releases
+ * @param files its files
  */
-public record Production(Past past, Inventory inventory) {}
+public record Production(Past past, Inventory inventory, ProductionFiles files) {}

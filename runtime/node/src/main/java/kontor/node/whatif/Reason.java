@@ -8,6 +8,7 @@ enum Reason {
     OPERATED("operated", "it was cancelled, or an operator has acted on it"),
     STAYS("stays", "it began before the period, and would stay with its own release"),
     UNANSWERED("unanswered", "it makes a request that production has not made, and whose answer cannot be made up"),
+    FILE("file", "it reads a file that is gone, or whose content the simulation does not have"),
     OUTSIDE("outside", "it makes a call outside a step, which was stopped");
 
     final String word;

@@ -28,20 +28,21 @@ final class RowComparison {
     private final Model model;
     private final Findings findings;
     private final Instant until;
-    private final Map<String, Total> totals = new TreeMap<>();
+    private final Map<Amount, Total> totals = new TreeMap<>(Amount.ORDER);
 
     private static final class Total {
         final NounModel noun;
-        final String field;
+        final Amount amount;
         final Set<String> owners = new HashSet<>();
         final Map<String, BigDecimal> days = new TreeMap<>();
         BigDecimal was = BigDecimal.ZERO;
         BigDecimal wouldBe = BigDecimal.ZERO;
         long rows;
+        long assumedRows;
 
-        Total(NounModel noun, String field) {
+        Total(NounModel noun, Amount amount) {
             this.noun = noun;
-            this.field = field;
+            this.amount = amount;
         }
     }
 
@@ -86,7 +87,15 @@ final class RowComparison {
             return;
         }
         findings.add(reach.rule(), Kind.ROW, reach.at(), new Example(title, before, after));
-        noun.fields().forEach(field -> add(noun, field.name(), reach.at(), was, wouldBe));
+        for (var field : noun.fields()) {
+            Amount.changes(noun, field.name(), was, wouldBe)
+                    .forEach((amount, change) -> add(
+                            totals.computeIfAbsent(amount, _ -> new Total(noun, amount)),
+                            change,
+                            row,
+                            reach.at(),
+                            wouldBe.exists() ? wouldBe : was));
+        }
         if (corrections != null) {
             var names = after == null
                     ? List.<String>of()
@@ -102,21 +111,15 @@ final class RowComparison {
         return state != null && other.exists() ? Entities.difference(noun, other.state(), state) : state;
     }
 
-    private void add(NounModel noun, String field, Instant at, EntityState was, EntityState wouldBe) {
-        var before = Tally.number(was, field);
-        var after = Tally.number(wouldBe, field);
-        if (before.compareTo(after) == 0) {
-            return;
-        }
-        var total = totals.computeIfAbsent(noun.name() + "." + field, _ -> new Total(noun, field));
+    private void add(Total total, Amount.Change change, Row row, Instant at, EntityState entity) {
         total.rows++;
-        total.was = total.was.add(before);
-        total.wouldBe = total.wouldBe.add(after);
-        total.days.merge(Forecast.day(at).toString(), after.subtract(before), BigDecimal::add);
-        var owner = ownerField(noun);
+        total.assumedRows += findings.isMadeUp(row) ? 1 : 0;
+        total.was = total.was.add(change.before());
+        total.wouldBe = total.wouldBe.add(change.after());
+        total.days.merge(Forecast.day(at).toString(), change.difference(), BigDecimal::add);
+        var owner = ownerField(total.noun);
         if (owner != null) {
-            total.owners.add(Matching.at((wouldBe.exists() ? wouldBe : was).state(), owner)
-                    .asText());
+            total.owners.add(Matching.at(entity.state(), owner).asText());
         }
     }
 
@@ -158,11 +161,13 @@ final class RowComparison {
         return totals.values().stream()
                 .map(one -> new BacktestReport.Sum(
                         one.noun.name(),
-                        one.field,
+                        one.amount.field(),
+                        one.amount.currency(),
                         one.was,
                         one.wouldBe,
                         one.wouldBe.subtract(one.was),
                         one.rows,
+                        one.assumedRows,
                         ownerField(one.noun),
                         one.owners.size(),
                         one.days))

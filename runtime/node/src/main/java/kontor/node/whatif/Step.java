@@ -69,6 +69,19 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
         return kind == StepKind.CALL && target.startsWith("files.");
     }
 
+    boolean makesFile() {
+        return isFile() && target.equals("files.create");
+    }
+
+    boolean makesFileOrLink() {
+        return makesFile() || (isFile() && target.equals("files.link"));
+    }
+
+    /** Whether a model answers the step. */
+    boolean asksModel() {
+        return isCall() && target.startsWith("ai.");
+    }
+
     /** The entity of a step that reads or writes one. */
     Row row() {
         int slash = target.indexOf('/');

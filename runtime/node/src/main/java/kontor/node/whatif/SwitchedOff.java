@@ -1,11 +1,13 @@
 package kontor.node.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.function.Supplier;
+import kontor.kernel.file.FileStore;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
@@ -23,6 +25,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.sdk.KontorException;
+import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
 import kontor.testkit.StandIns;
 import kontor.testkit.virtual.Outside;
@@ -39,10 +42,10 @@ final class SwitchedOff implements Outside {
     private final Provisions provisions;
     private final StandIns standIns = new StandIns();
 
-    SwitchedOff(Copy.Script script, Settings settings, InstantSource clock) {
+    SwitchedOff(Copy.Script script, Settings settings, FileStore files, InstantSource clock) {
         this.script = script;
         this.clock = clock;
-        this.provisions = new Provisions(settings, Secrets.NONE, new Resources(), Databases.NONE, StandIns.files());
+        this.provisions = new Provisions(settings, Secrets.NONE, new Resources(), Databases.NONE, files);
     }
 
     @Override
@@ -56,7 +59,16 @@ final class SwitchedOff implements Outside {
     }
 
     private static JsonNode madeUp(OwnCode code) {
-        return SchemaFiller.fill(code.name(), JsonSchema.of(Shapes.of(code.resultType())));
+        if (code.resultType() == StoredFile.class) {
+            return Json.of(CopyFiles.MADE_UP);
+        }
+        var schema = JsonSchema.forTool(Shapes.of(code.resultType()));
+        for (var part : schema.findParents("format")) {
+            if (part.path("format").asText().equals("file-id")) {
+                ((ObjectNode) part).put("const", CopyFiles.MADE_UP);
+            }
+        }
+        return SchemaFiller.fill(code.name(), schema);
     }
 
     @Override
@@ -105,8 +117,14 @@ final class SwitchedOff implements Outside {
                     switch (current.kind()) {
                         case EMBED, FORGET -> Outcome::done;
                         case SEARCH -> this::nothingFound;
-                        default -> action;
+                        default -> current.makesFileOrLink() ? () -> assumed(action) : action;
                     });
+        }
+
+        // Production would give another id or address.
+        private Outcome assumed(Supplier<Outcome> action) {
+            guide.assumesName();
+            return action.get();
         }
 
         private Outcome nothingFound() {
@@ -147,8 +165,10 @@ final class SwitchedOff implements Outside {
             var recorded = guide.recorded();
             if (recorded == null) {
                 guide.assumes();
+                guide.skipsBody(code.resultType() != Void.class);
                 return SwitchedOff.this.execute(call, code);
             }
+            guide.skipsBody(code.resultType() != Void.class);
             return switch (recorded.outcome()) {
                 case Outcome.Done(var value) -> new OwnCode.Ending.Returned(value);
                 case Outcome.Refused(var error, var reason)

@@ -22,6 +22,7 @@ import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Example;
 import kontor.node.whatif.BacktestReport.Kind;
 import kontor.node.whatif.Pairing.Pair;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,6 @@ final class Trace implements Guide {
     private Standing standing;
     private @Nullable Pair current;
     private boolean isCounted;
-    private boolean hasMadeUpAnswer;
     private int lastAssumed = -1;
 
     /** Follows a run that counts for a rule. The steps of its twin are those that it has not taken yet. */
@@ -58,6 +58,7 @@ final class Trace implements Guide {
 
     @Override
     public void begins(Step step) {
+        noteStoppedCall();
         var earlier = pairing.at(step.index());
         if (!Pairing.isCompared(step.kind())) {
             current = null;
@@ -69,6 +70,14 @@ final class Trace implements Guide {
         }
     }
 
+    // The rule may have caught the error, and continued with a fallback.
+    private void noteStoppedCall() {
+        comparison.fence.takeLatest().ifPresent(call -> {
+            findings.gaps.addStopped(rule, run.id(), call);
+            standing = standing.guessed();
+        });
+    }
+
     private void judge(Pair pair) {
         var step = pair.step();
         var recorded = pair.recorded();
@@ -77,9 +86,6 @@ final class Trace implements Guide {
         }
         if (!pair.isSame()) {
             deviates(recorded == null ? null : Step.of(recorded), step);
-            if (hasMadeUpAnswer && step.writes()) {
-                findings.madeUp(step);
-            }
         }
         if ((step.waits() && !pair.isSame()) || (recorded != null && pairing.hasSkippedWait(recorded))) {
             standing = standing.isAffected() ? standing.shifted() : standing;
@@ -105,7 +111,7 @@ final class Trace implements Guide {
 
     private void deviates(@Nullable Step was, @Nullable Step wouldBe) {
         if (isDifference(was == null)) {
-            findings.differs(rule, comparison.now(), was, wouldBe);
+            findings.differs(rule, comparison.now(), was, wouldBe, standing.isGuess());
         } else {
             findings.doubt(
                     wouldBe == null ? Objects.requireNonNull(was) : wouldBe, Objects.requireNonNull(standing.doubt()));
@@ -158,8 +164,27 @@ final class Trace implements Guide {
 
     @Override
     public void assumes() {
-        hasMadeUpAnswer = true;
+        standing = standing.guessed();
         countAssumption();
+    }
+
+    @Override
+    public void assumesName() {
+        assumes();
+    }
+
+    // A record has neither the body of a step nor the values that it has used, and no fingerprint covers constants or
+    // libraries.
+    @Override
+    public void skipsBody(boolean hasResult) {
+        var isChanged = twin != null && comparison.isEdited(twin.run());
+        if (current != null && current.isSame() && (isChanged || standing.isAffected()) && standing.doubt() == null) {
+            findings.gaps.add(
+                    rule,
+                    "have " + current.step().title() + ", which may work differently, but is compared only by its name",
+                    run.id());
+            standing = hasResult ? standing.guessed() : standing;
+        }
     }
 
     @Override
@@ -182,13 +207,20 @@ final class Trace implements Guide {
             recorded = comparison.setting(current.step().target());
         }
         if (current == null || recorded == null) {
+            if (current != null) {
+                passGuessOn(current.step());
+            }
             return action.get();
         }
         var step = current.step();
+        if (step.makesFile()) {
+            skipsBody(false);
+        }
         var isTimed = step.kind() == StepKind.CLOCK || step.kind() == StepKind.CREATED_AT;
         if (isTimed ? standing.isShifted() : findings.hasReached(step) || step.kind() == StepKind.PAYLOADS) {
             var own = action.get();
             if (!isSame(own, recorded)) {
+                passGuessOn(step);
                 inputDiffers(step.kind() != StepKind.PAYLOADS || comparison.explainsGrouping(run, twin));
             }
             return own;
@@ -197,6 +229,10 @@ final class Trace implements Guide {
             findings.doubt(step, Reason.RACE);
         }
         return recorded;
+    }
+
+    private void passGuessOn(Step step) {
+        standing = findings.mayGetGuess(step) ? standing.guessed() : standing;
     }
 
     private static boolean isSame(Outcome one, Outcome other) {
@@ -208,6 +244,9 @@ final class Trace implements Guide {
     /** Compares the outcome of a step for which the run has waited. */
     void answered(int index, Outcome outcome) {
         var pair = pairing.at(index);
+        if (pair != null && !(pair.sameOutcome() instanceof Outcome same && isSame(outcome, same))) {
+            passGuessOn(pair.step());
+        }
         if (pair == null || pair.recorded() == null) {
             return;
         }
@@ -248,6 +287,15 @@ final class Trace implements Guide {
         if (now.error() != null && Fence.hasCaused(now.error().detail())) {
             standing = standing.doubted(Reason.OUTSIDE);
             var _ = isDifference(false);
+        } else if (now.state().ended()) {
+            noteStoppedCall();
+        }
+        if (now.error() != null && Code.FILE_NOT_IN_COPY.is(now.error().code())) {
+            standing = standing.doubted(Reason.FILE);
+            var _ = isDifference(false);
+        }
+        if (standing.isGuess()) {
+            findings.guessed(run.type());
         }
         if (now.state() == RunState.CANCELLED && !standing.isAffected()) {
             standing = standing.doubted(Reason.OPERATED);
@@ -266,7 +314,10 @@ final class Trace implements Guide {
         for (var step : pairing.unpaired()) {
             deviates(Step.of(step), null);
             if (standing.doubt() == null) {
-                comparison.omit(Recording.cause(run.id(), step.index()), rule);
+                comparison.omit(
+                        Recording.cause(run.id(), step.index()), new Comparison.Omission(rule, standing.isGuess()));
+            } else if (standing.doubt() != Reason.RACE) {
+                comparison.lose(Recording.cause(run.id(), step.index()), standing.doubt());
             }
         }
         pairing.unpaired().clear();

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Wire;
@@ -96,11 +97,15 @@ public record NodePast(NodeClient client) implements Past {
                 page.path("cursor").textValue());
     }
 
-    // A long backtest must outlast a moment in which the node is busy, and the rate of its key.
     private JsonNode get(ApiPath address) {
+        return patiently(() -> client.get(address));
+    }
+
+    // A long backtest must outlast a moment in which the node is busy, and the rate of its key.
+    static <T> T patiently(Supplier<T> request) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return client.get(address);
+                return request.get();
             } catch (ProblemException e) {
                 if (!e.isTemporary() || attempt == ATTEMPTS) {
                     throw e;

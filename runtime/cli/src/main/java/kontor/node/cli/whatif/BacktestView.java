@@ -45,7 +45,7 @@ public final class BacktestView {
     }
 
     private static String name(Sum sum) {
-        return sum.noun() + "." + sum.field();
+        return sum.noun() + "." + sum.field() + (sum.currency() == null ? "" : " in " + sum.currency());
     }
 
     private static String sentence(Sum sum) {
@@ -53,7 +53,11 @@ public final class BacktestView {
                 ? "the same in total"
                 : Sheet.amount(sum.difference().abs()) + (sum.difference().signum() > 0 ? " higher" : " lower");
         var owners = sum.by() == null ? "" : ", for " + Text.count(sum.owners(), "value") + " of " + sum.by();
-        return name(sum) + " would have been " + change + ", in " + Text.count(sum.rows(), "row") + owners + ".";
+        return name(sum) + " would have been " + change + ", in " + Text.count(sum.rows(), "row") + owners + "."
+                + (sum.assumedRows() == 0
+                        ? ""
+                        : " This is a guess for " + Text.count(sum.assumedRows(), "row")
+                                + ", because of assumed answers.");
     }
 
     private static Map<String, BigDecimal> byDay(

@@ -53,18 +53,25 @@ public final class CorrectionFiles {
                     case ASSUMED -> write(beside(target, "assumed"), some, " with values that may be made up", lines);
                 }
             });
-            var surplus = own.stream()
-                    .filter(row -> row.values() == null)
-                    .map(Correction::id)
-                    .toList();
-            if (!surplus.isEmpty()) {
-                var list = target.resolveSibling(beside(target, "surplus").getFileName() + ".txt");
-                ReportFiles.write(list, String.join("\n", surplus) + "\n");
-                lines.add(list + " has the ids of " + Text.count(surplus.size(), "row") + " of " + noun.name()
-                        + " that would not exist; an import deletes nothing");
-            }
+            writeSurplus(target, own, false, lines);
+            writeSurplus(beside(target, "assumed"), own, true, lines);
         }
         return lines.isEmpty() ? List.of(file + " is empty: no row differs") : lines;
+    }
+
+    private static void writeSurplus(Path target, List<Correction> rows, boolean areAssumed, List<String> lines) {
+        var ids = rows.stream()
+                .filter(row -> row.values() == null && (row.caveat() == Correction.Caveat.ASSUMED) == areAssumed)
+                .map(Correction::id)
+                .toList();
+        if (!ids.isEmpty()) {
+            var list = target.resolveSibling(beside(target, "surplus").getFileName() + ".txt");
+            ReportFiles.write(list, String.join("\n", ids) + "\n");
+            lines.add(list + " has the ids of " + Text.count(ids.size(), "row") + " of "
+                    + rows.getFirst().noun().name()
+                    + (areAssumed ? " that would not exist if the assumed answers were true" : " that would not exist")
+                    + "; an import deletes nothing");
+        }
     }
 
     private static Path beside(Path file, String word) {

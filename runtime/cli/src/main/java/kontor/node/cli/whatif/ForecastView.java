@@ -47,8 +47,8 @@ public final class ForecastView {
                 .flatMap(work -> work.sums().keySet().stream())
                 .distinct()
                 .sorted()
-                .forEach(field ->
-                        sheet.plot(field, byDay(report, day -> day.sums().getOrDefault(field, BigDecimal.ZERO))));
+                .forEach(field -> sheet.plot(
+                        report.titleOf(field), byDay(report, day -> day.sums().getOrDefault(field, BigDecimal.ZERO))));
     }
 
     private static Map<String, BigDecimal> byDay(ForecastReport report, Function<Day, BigDecimal> value) {
@@ -65,13 +65,13 @@ public final class ForecastView {
                 "By rule",
                 List.of("Rule", "Mails", "Calls", "Writes", "Sums"),
                 report.rules().stream()
-                        .map(work -> Stream.concat(counts(work), Stream.of(sums(work)))
+                        .map(work -> Stream.concat(counts(work), Stream.of(sums(report, work)))
                                 .toList()),
                 Integer.MAX_VALUE);
         sheet.table(
                 "By day (UTC)",
                 List.of("Day", "Rule", "Mails", "Calls", "Writes", "Plot", "Sums"),
-                report.days().stream().flatMap(day -> day.rules().stream().map(work -> row(day, work, most))),
+                report.days().stream().flatMap(day -> day.rules().stream().map(work -> row(report, day, work, most))),
                 Integer.MAX_VALUE);
         sheet.table(
                 "Runs that would fail",
@@ -91,9 +91,9 @@ public final class ForecastView {
                 report.subject() == null ? 5 : Integer.MAX_VALUE);
     }
 
-    private static List<String> row(Day day, ForecastReport.Work work, long most) {
+    private static List<String> row(ForecastReport report, Day day, ForecastReport.Work work, long most) {
         var bar = "#".repeat((int) Math.ceilDiv(effects(work) * BAR, most));
-        return Stream.of(Stream.of(day.day()), counts(work), Stream.of(bar, sums(work)))
+        return Stream.of(Stream.of(day.day()), counts(work), Stream.of(bar, sums(report, work)))
                 .flatMap(Function.identity())
                 .toList();
     }
@@ -106,9 +106,9 @@ public final class ForecastView {
         return Stream.of(work.rule(), Text.number(work.mails()), Text.number(work.calls()), Text.number(work.writes()));
     }
 
-    private static String sums(ForecastReport.Work work) {
+    private static String sums(ForecastReport report, ForecastReport.Work work) {
         return work.sums().entrySet().stream()
-                .map(sum -> sum.getKey() + " " + Sheet.amount(sum.getValue()))
+                .map(sum -> report.titleOf(sum.getKey()) + " " + Sheet.amount(sum.getValue()))
                 .collect(Collectors.joining("; "));
     }
 }
