@@ -88,6 +88,7 @@
     <greenmail.version>2.1.9</greenmail.version>
     <gson.version>2.14.0</gson.version>
     <h2.version>2.3.232</h2.version>
+    <mariadb.version>3.5.8</mariadb.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <helidon.version>4.5.0</helidon.version>
     <hikari.version>7.1.0</hikari.version>
@@ -629,6 +630,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.wiremock</groupId>

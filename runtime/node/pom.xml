@@ -221,6 +221,11 @@
           <artifactId>h2</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.mariadb.jdbc</groupId>
+          <artifactId>mariadb-java-client</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Checks replies against the OpenAPI document. -->
         <dependency>
           <groupId>com.networknt</groupId>

@@ -20,6 +20,7 @@ install_tool() {
         # Only Debian's has ICU collations.
         postgresql) from_debian "$1" usr/lib/postgresql/15/bin/postgres postgresql-15 || from_conda "$1" bin/postgres ;;
         pgbouncer) from_debian "$1" usr/sbin/pgbouncer pgbouncer ;;
+        mariadb) from_debian "$1" usr/sbin/mariadbd mariadb-server-core ;;
         java17) from_conda "$1" lib/jvm/bin/java || from_debian "$1" 'usr/lib/jvm/java-17-*/bin/java' openjdk-17-jre-headless ;;
         # Debian's rclone, Gradle and Node.js are too old. Gradle's dependency would be another JDK.
         rclone | gradle) from_conda "$1" "bin/$1" --no-deps ;;
@@ -52,6 +53,7 @@ tool_advice() {
         *:promtool) echo "put Prometheus' promtool on the PATH: https://prometheus.io/download" ;;
         debian:java17) echo "sudo apt-get install openjdk-17-jre-headless" ;;
         debian:gcc) echo "sudo apt-get install gcc libc6-dev" ;;
+        debian:mariadb) echo "sudo apt-get install --no-install-recommends mariadb-server-core" ;;
         debian:prlimit) echo "sudo apt-get install util-linux" ;;
         debian:*) echo "sudo apt-get install --no-install-recommends $1" ;;
         *:java17) echo "install a Java 17, and set KONTOR_JAVA_17 to its home" ;;

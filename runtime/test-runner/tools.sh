@@ -8,7 +8,7 @@
 tools_folder="${XDG_CACHE_HOME:-${HOME:-}/.cache}/kontor/test-tools"
 
 all_tools() {
-    printf '%s\n' postgresql pgbouncer java17 rclone gradle promtool npm python3 chromium shellcheck perl git
+    printf '%s\n' postgresql pgbouncer mariadb java17 rclone gradle promtool npm python3 chromium shellcheck perl git
     # The tests of failing and full disks run on Linux only.
     [[ "$OSTYPE" != linux* ]] || printf '%s\n' gcc prlimit
 }
@@ -17,6 +17,7 @@ all_tools() {
 tool_programs() {
     case "$1" in
         postgresql) echo postgres initdb pg_basebackup ;;
+        mariadb) echo mariadbd ;;
         npm) echo node npm npx ;;
         *) echo "$1" ;;
     esac
@@ -37,6 +38,7 @@ tool_candidates() {
             on_path postgres
             ;;
         pgbouncer) on_path pgbouncer /usr/sbin/pgbouncer ;;
+        mariadb) on_path mariadbd /usr/sbin/mariadbd ;;
         java17)
             printf '%s/bin/java\n' /usr/lib/jvm/* "${HOME:-}"/{.sdkman/candidates/java,.jdks}/* \
                 {,"${HOME:-}"}/Library/Java/JavaVirtualMachines/*/Contents/Home \

@@ -346,7 +346,8 @@ class ArchitectureTest {
         var owner = access.getTargetOwner();
         var name = access.getTarget().getName();
         return WORKERS.contains(owner.getFullName())
-                || owner.isAssignableTo(Thread.class) && !name.equals("currentThread")
+                || owner.isAssignableTo(Thread.class)
+                        && !Set.of("currentThread", "isVirtual").contains(name)
                 || owner.isEquivalentTo(java.util.concurrent.CompletableFuture.class) && name.endsWith("Async");
     }
 }

@@ -225,8 +225,10 @@ public final class Rehearsal {
     }
 
     private Playthrough playAll(CrashAt chance) {
+        provisions.files.play(false);
         var playthrough = perform(chance);
         if (crashing) {
+            provisions.files.play(true);
             var without = StoryOutcome.of(playthrough);
             var repetitions = new Repetitions();
             repetitions.add(playthrough);

@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -54,6 +58,8 @@ class StepRehearsalTest {
     record Offer(String insurer, BigDecimal price, List<Instant> days) {}
 
     record Loose(Object value) {}
+
+    record Ranked(SortedMap<String, Integer> scores) {}
 
     record Tree(String name, List<Tree> children) {}
 
@@ -343,6 +349,15 @@ class StepRehearsalTest {
                 Arguments.of(Loose.class, new Loose(Optional.of(1)), "`java.util.Optional` not supported; return text"),
                 Arguments.of(WithoutConstructor.class, new WithoutConstructor(1, 2), "cannot be read back as Without"),
                 Arguments.of(Drifting.class, new Drifting(1), "read back as Drifting: it comes back with other values"),
+                Arguments.of(Map.class, Map.of(4711, 12), "a key of the class Integer does not come back equal"),
+                Arguments.of(Loose.class, new Loose(Map.of(RunState.FAILED, "")), "a key of the class RunState"),
+                Arguments.of(
+                        Ranked.class,
+                        new Ranked(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)),
+                        "without its comparator"),
+                Arguments.of(Date.class, Timestamp.valueOf("2026-01-01 10:00:00.123456"), "fraction of a millisecond"),
+                Arguments.of(List.class, List.of(5L), "a number of the class Long comes back as Integer"),
+                Arguments.of(Set.class, Set.of(0.5), "a number of the class Double comes back as BigDecimal"),
                 Arguments.of(List.class, List.of(offer), "read back as List: Offer comes back as LinkedHashMap"),
                 Arguments.of(Loose.class, new Loose(offer), "read back as Loose: Offer comes back as LinkedHashMap"),
                 Arguments.of(String.class, "x".repeat(Limits.VALUE), "KON-5105 the result of step 'own' has 1572866"));

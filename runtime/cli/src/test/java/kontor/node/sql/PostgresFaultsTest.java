@@ -67,7 +67,11 @@ class PostgresFaultsTest {
 
     private String post(Connection connection) throws SQLException {
         executions.incrementAndGet();
-        used.set(connection.getMetaData().getConnection());
+        used.set(connection
+                .createStatement()
+                .executeQuery("select 1")
+                .getStatement()
+                .getConnection());
         return column(connection, "insert into ledger (invoice) values ('i-1') returning entry")
                 .getFirst();
     }
@@ -286,7 +290,39 @@ class PostgresFaultsTest {
                 .isEqualTo("completed");
         assertThat(desk.outcome(posting)).isEqualTo("completed");
         assertThat(desk.outcome(() -> api.sql("unqualified").transaction("post", one -> one.setSchema("tenant"))))
-                .contains("KON-4613", "a body that changes the schema");
+                .isEqualTo("completed");
+    }
+
+    @Test
+    void aBodyMayTakeARoleWhichStillAppliesToItsDeferredTriggers() throws Exception {
+        var role = "clerk_" + System.nanoTime();
+        books.execute("""
+                create role %1$s; create table audit (who text); create table fees (n int); grant all on audit, fees to %1$s;
+                create function audit() returns trigger language plpgsql as 'begin insert into audit values (current_user); return null; end';
+                create constraint trigger audit after insert on fees initially deferred for each row execute function audit()""".formatted(role));
+        start("");
+
+        assertThat(desk.outcome(() -> api.sql("books")
+                        .transaction(
+                                "post",
+                                one -> execute(one, "set local role " + role + "; insert into fees values (1)"))))
+                .isEqualTo("completed");
+        assertThat(books.column("select who from audit")).containsExactly(role);
+    }
+
+    @Test
+    void aConnectionThatHasBecomeReadOnlyIsReplacedWithinTheAttempt() throws Exception {
+        var database = "alter database "
+                + books.column("select current_database()").getFirst() + " set default_transaction_read_only = ";
+        start("");
+        books.execute(database + "on");
+        assertThat(desk.outcome(() -> api.sql("books").query("look", String.class, one -> "")))
+                .isEqualTo("completed");
+        books.execute("begin read write; " + database + "off; commit");
+
+        assertThat(desk.outcome(() ->
+                        api.sql("books").retry(Retry.never()).transaction("post", one -> execute(one, "select 1"))))
+                .isEqualTo("completed");
     }
 
     private String doctor() {

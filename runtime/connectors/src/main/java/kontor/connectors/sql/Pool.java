@@ -2,6 +2,7 @@ package kontor.connectors.sql;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.UtilityElf;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -93,6 +94,22 @@ final class Pool implements AutoCloseable {
         if (open != null) {
             open.evictConnection(connection);
         }
+    }
+
+    /** Replaces all connections; those that are in use, when they come back. */
+    void renew() {
+        var open = connections;
+        if (open != null) {
+            open.getHikariPoolMXBean().softEvictConnections();
+        }
+    }
+
+    /** Returns the configured level as a constant of {@link Connection}; null if there is none. */
+    @Nullable
+    Integer isolation() {
+        return settings.isolation() == null
+                ? null
+                : UtilityElf.getTransactionIsolation("TRANSACTION_" + settings.isolation());
     }
 
     int idle() {

@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.sql.Dialect;
+import kontor.kernel.sql.SessionReset;
 import kontor.kernel.sql.SqlSession;
 import kontor.sdk.KontorException;
 
@@ -28,7 +29,7 @@ final class SqlAttempt {
     private final Source source;
     private final Pool pool;
     private final OwnCode step;
-    private final Dialect dialect;
+    private volatile Dialect dialect;
     private boolean wasLost;
 
     /** The work on one connection. It leaves no transaction open. */
@@ -64,6 +65,7 @@ final class SqlAttempt {
     }
 
     private <T> T once(Connection connection, Work<T> work) throws Exception {
+        dialect = dialect.orThatOf(connection);
         var session = new SqlSession(connection, dialect);
         var ended = new CountDownLatch(1);
         step.stopBy(interrupt -> stop(session, connection, ended, interrupt));
@@ -72,8 +74,11 @@ final class SqlAttempt {
         } finally {
             ended.countDown();
             wasLost = session.isBroken();
+            if (session.isReadOnly()) {
+                pool.renew();
+            }
             // A cancel that is still under way could hit the next user of the connection.
-            if (wasLost || session.isChanged() || step.isInterrupted()) {
+            if (step.isInterrupted() || !SessionReset.cleans(session, pool.isolation())) {
                 pool.discard(connection);
             }
         }

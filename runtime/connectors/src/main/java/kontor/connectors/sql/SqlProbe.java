@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.sql.SqlSession;
+import kontor.kernel.sql.StepTable;
 import kontor.sdk.KontorException;
 
 /** Tries a data source before a step needs it. It leaves nothing in the database. */
@@ -45,8 +46,9 @@ public final class SqlProbe {
 
     private boolean hasTable(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
-        var session = new SqlSession(connection, settings.url().dialect());
-        var table = settings.stepTable();
+        var dialect = settings.url().dialect().orThatOf(connection);
+        var session = new SqlSession(connection, dialect);
+        var table = new StepTable(settings.table(), dialect);
         if (table.isReadable(session)) {
             return true;
         }

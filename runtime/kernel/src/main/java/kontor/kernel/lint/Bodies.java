@@ -35,7 +35,7 @@ final class Bodies {
     private record Made(int number) {}
 
     /** A method's argument; the receiver is the first. */
-    private record Argument(int number) {}
+    record Argument(int number) {}
 
     /** Takes the source of a business's own methods, which returns null for others. */
     Bodies(Function<MethodKey, @Nullable Method> methods) {
@@ -77,7 +77,8 @@ final class Bodies {
         return found;
     }
 
-    private static Map<Integer, Object> arguments(Method method) {
+    /** Returns the arguments of a method by their slots, without the receiver. */
+    static Map<Integer, Object> arguments(Method method) {
         var bySlot = new HashMap<Integer, Object>();
         int number = method.model().flags().has(AccessFlag.STATIC) ? 0 : 1;
         int slot = number;

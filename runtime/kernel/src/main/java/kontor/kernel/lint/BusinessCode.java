@@ -111,7 +111,7 @@ public final class BusinessCode {
      * code.
      */
     public List<String> warnings() {
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(capturedChanges());
         for (var rule : model.rules()) {
             var race = facts.race(rule);
             if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {
@@ -132,6 +132,13 @@ public final class BusinessCode {
             }
         }
         return warnings;
+    }
+
+    /** Returns those warnings that are about a body which changes a variable of its rule. */
+    public List<String> capturedChanges() {
+        return model.rules().stream()
+                .flatMap(rule -> facts.captured(rule).stream().map(change -> change.warning(rule.name())))
+                .toList();
     }
 
     private static boolean losesTurn(RuleModel rule, CheckThenAct.Finding race) {

@@ -5,6 +5,7 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks values through one method, far enough to identify the arguments of calls. It models the top of the operand
@@ -41,6 +43,7 @@ final class Operands {
     private final Map<Integer, Object> variables = new HashMap<>();
     private final Interpreter interpreter;
     private int line;
+    private @Nullable Instruction previous;
 
     /** Supplies the abstract values of fields and calls. */
     interface Interpreter {
@@ -54,6 +57,12 @@ final class Operands {
         default Object constant(ConstantInstruction load) {
             return UNKNOWN;
         }
+
+        /** Sees the line of the instructions that follow. */
+        default void at(int line) {}
+
+        /** Sees that an element or a field of a value is assigned. */
+        default void assigned(Object owner, int line) {}
 
         /** The result of a dynamic call, such as a lambda. */
         default Object dynamic(InvokeDynamicInstruction call, List<Object> captured) {
@@ -86,8 +95,10 @@ final class Operands {
                 operands.variables.keySet().removeIf(slot -> stores.getOrDefault(slot, 0L) > 1);
             } else if (element instanceof LineNumber number) {
                 operands.line = number.line();
+                interpreter.at(number.line());
             } else if (element instanceof Instruction instruction) {
                 operands.execute(instruction);
+                operands.previous = instruction;
             }
         }
     }
@@ -100,6 +111,11 @@ final class Operands {
             case NewObjectInstruction _ -> stack.push(UNKNOWN);
             case FieldInstruction field when field.opcode() == Opcode.GETSTATIC -> stack.push(interpreter.field(field));
             case FieldInstruction field when field.opcode() == Opcode.GETFIELD -> replace(1, interpreter.field(field));
+            case FieldInstruction field
+            when field.opcode() == Opcode.PUTFIELD -> {
+                interpreter.assigned(pop(2).getFirst(), line);
+                stack.clear();
+            }
             case InvokeInstruction call -> {
                 var type = call.typeSymbol();
                 var result = interpreter.call(
@@ -113,6 +129,7 @@ final class Operands {
             case NewReferenceArrayInstruction _ -> replace(1, new Array(new ArrayList<>()));
             case ArrayStoreInstruction _ -> {
                 var operands = pop(3);
+                interpreter.assigned(operands.getFirst(), line);
                 if (operands.getFirst() instanceof Array(var stored)) {
                     stored.add(operands.getLast());
                 }
@@ -129,11 +146,22 @@ final class Operands {
             default -> {
                 switch (instruction.opcode()) {
                     case DUP -> stack.push(stack.isEmpty() ? UNKNOWN : stack.element());
+                    case DUP2 -> duplicateElementAddress();
                     case POP -> pop(1);
                     case CHECKCAST -> {}
                     default -> stack.clear();
                 }
             }
+        }
+    }
+
+    // The instruction copies one wide value or two narrow ones. It is known only as the start of "sums[0] += x".
+    private void duplicateElementAddress() {
+        var operands = pop(2);
+        stack.clear();
+        if ((previous instanceof ConstantInstruction constant && constant.typeKind() == TypeKind.INT)
+                || (previous instanceof LoadInstruction load && load.typeKind() == TypeKind.INT)) {
+            interpreter.assigned(operands.getFirst(), line);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class RuleFacts {
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
     private final Map<String, Object> lambdas = new HashMap<>();
+    private final Map<String, List<CapturedChanges.Change>> captured = new HashMap<>();
     private final UndoScan undos = new UndoScan();
 
     record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
@@ -32,7 +34,12 @@ final class RuleFacts {
     /** Reads a rule's lambda, and returns its fingerprint. */
     String read(String rule, Object lambda) {
         lambdas.put(rule, lambda);
-        return analyze(code.read(lambda));
+        var reading = code.read(lambda);
+        var fingerprint = analyze(reading);
+        if (!rule.startsWith(BuiltIn.class.getSimpleName() + ".")) {
+            captured.put(rule, CapturedChanges.in(reading.methods()));
+        }
+        return fingerprint;
     }
 
     private String analyze(RuleCode.Reading rule) {
@@ -55,6 +62,10 @@ final class RuleFacts {
         races.computeIfAbsent(fingerprint, _ -> rule.checkThenAct());
         undos.read(fingerprint, rule.methods());
         return fingerprint;
+    }
+
+    List<CapturedChanges.Change> captured(RuleModel rule) {
+        return captured.getOrDefault(rule.name(), List.of());
     }
 
     UndoScan undos() {

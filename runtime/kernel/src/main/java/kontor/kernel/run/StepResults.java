@@ -5,10 +5,13 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns the result of a business's own code into JSON, and proves at once that a replay can read it. */
 final class StepResults {
     private static final String ADVICE =
-            "; return text, a number, a record or an array of records, such as Offer[].class";
+            "; return text, a number, a record or an array of records, such as Offer[].class. A record keeps the types of its lists and maps";
 
     /** The parts of Jackson's messages about its settings and its input, which an author cannot change. */
     private static final Pattern JACKSONS_ADVICE = Pattern.compile(
@@ -133,15 +136,30 @@ final class StepResults {
             return null;
         }
         return switch (value) {
-            case Number _ when back instanceof Number -> null;
+            case Number _
+            when back instanceof Number && value.getClass() != back.getClass() ->
+                "a number of the class " + value.getClass().getSimpleName() + " comes back as "
+                        + back.getClass().getSimpleName() + ", which is not equal to it";
             case CharSequence _ when back instanceof CharSequence -> null;
+            case Date time
+            when back instanceof Date other && time.compareTo(other) != 0 ->
+                "a Timestamp comes back without its fraction of a millisecond";
+            case SortedSet<?> all
+            when back instanceof SortedSet<?> other && !Objects.equals(all.comparator(), other.comparator()) ->
+                "a sorted set comes back without its comparator";
+            case SortedMap<?, ?> all
+            when back instanceof SortedMap<?, ?> other && !Objects.equals(all.comparator(), other.comparator()) ->
+                "a sorted map comes back without its comparator";
             case Set<?> all when all.equals(back) -> null;
             case Collection<?> all when back instanceof Collection<?> others -> lostClass(all, others);
             case Map<?, ?> all
             when back instanceof Map<?, ?> others ->
                 first(all.entrySet().stream()
                         .filter(entry -> entry.getKey() != null)
-                        .map(entry -> lostClass(entry.getValue(), others.get(entry.getKey()))));
+                        .map(entry -> others.containsKey(entry.getKey())
+                                ? lostClass(entry.getValue(), others.get(entry.getKey()))
+                                : "a key of the class "
+                                        + entry.getKey().getClass().getSimpleName() + " does not come back equal"));
             case Object[] all
             when back instanceof Object[] others -> lostClass(Arrays.asList(all), Arrays.asList(others));
             case Record record when back.getClass() == record.getClass() -> lostComponent(record, back);

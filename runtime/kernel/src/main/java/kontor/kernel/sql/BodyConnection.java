@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -86,8 +87,14 @@ final class BodyConnection {
                 || (name.equals("rollback") && arguments.length == 0)) {
             throw misused(endsTransaction("calls " + name + "()"));
         }
-        if (name.equals("setSchema") || name.equals("setCatalog")) {
+        if (name.startsWith("set") && !name.equals("setSavepoint")) {
             session.noteChange();
+        }
+        if (name.equals("getMetaData")) {
+            var data = session.connection().getMetaData();
+            return proxy(
+                    DatabaseMetaData.class,
+                    (called, with) -> called.getName().equals("getConnection") ? proxy : forward(data, called, with));
         }
         if (!Statement.class.isAssignableFrom(method.getReturnType())) {
             return forward(session.connection(), method, arguments);
@@ -117,6 +124,10 @@ final class BodyConnection {
             return forward(statement, method, arguments);
         }
         requireOpen();
+        // Its transaction may be over, and a further statement would begin another.
+        if (misuse != null) {
+            throw misused(misuse);
+        }
         SqlSession.Call<@Nullable Object> call = () -> forward(statement, method, arguments);
         try {
             return policy.execute(
@@ -129,7 +140,7 @@ final class BodyConnection {
 
     private List<StatementKind> kinds(Object[] arguments) throws SQLException {
         var kinds = arguments.length > 0 && arguments[0] instanceof String sql
-                ? StatementKind.in(sql)
+                ? StatementKind.in(sql, session.dialect())
                 : List.<StatementKind>of();
         if (kinds.contains(StatementKind.ENDS_TRANSACTION)) {
             throw misused(endsTransaction("has a statement that ends the transaction"));
@@ -140,7 +151,7 @@ final class BodyConnection {
         return kinds;
     }
 
-    private static KontorException endsTransaction(String how) {
+    static KontorException endsTransaction(String how) {
         return new KontorException(
                 Code.SQL_MISUSED,
                 "the body " + how + ", so everything was rolled back. Leave that out: api.sql commits when the body"

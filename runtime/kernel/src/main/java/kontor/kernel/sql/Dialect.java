@@ -1,5 +1,6 @@
 package kontor.kernel.sql;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
@@ -24,7 +25,7 @@ public enum Dialect {
     Dialect(String key, String number, String text, String options, String scheme) {
         this.columns = "(step_key " + key + " not null primary key, expires_at " + number + " not null, result_json "
                 + text + ")" + options;
-        this.scheme = Pattern.compile("(?i)jdbc:(\\w+:)?(" + scheme + "):");
+        this.scheme = Pattern.compile("(?i)jdbc:([\\w-]+:)*?(" + scheme + "):");
     }
 
     /** Returns the dialect of a JDBC URL. A driver that wraps another has its name first: {@code jdbc:otel:postgresql:}. */
@@ -33,6 +34,21 @@ public enum Dialect {
                 .filter(one -> one.scheme.matcher(url).lookingAt())
                 .findFirst()
                 .orElse(OTHER);
+    }
+
+    /** Returns this dialect, or for an unknown URL that of the product which a connection reports. */
+    public Dialect orThatOf(Connection connection) throws SQLException {
+        if (this != OTHER) {
+            return this;
+        }
+        var product = connection.getMetaData().getDatabaseProductName();
+        return of("jdbc:" + product.replace("Microsoft SQL Server", "sqlserver") + ":");
+    }
+
+    /** Whether a failure says that the connection leads to a server that takes no writes, as a former primary does. */
+    boolean isReadOnly(SQLException failure) {
+        return "25006".equals(failure.getSQLState())
+                || (this == MYSQL && Set.of(1290, 1792, 1836).contains(failure.getErrorCode()));
     }
 
     String columns() {
@@ -55,8 +71,8 @@ public enum Dialect {
                     case H2 -> Set.of(50200, 90131).contains(e.getErrorCode());
                     // Busy, or locked.
                     case SQLITE -> Set.of(5, 6).contains(e.getErrorCode() & 0xff);
-                    // A lock timed out.
-                    case MYSQL -> e.getErrorCode() == 1205;
+                    // A lock timed out; an update conflict under MariaDB's snapshot isolation.
+                    case MYSQL -> Set.of(1205, 1020).contains(e.getErrorCode());
                     // A lock timed out; an update conflict under snapshot isolation.
                     case SQL_SERVER -> Set.of(1222, 3960).contains(e.getErrorCode());
                     // A deadlock; access cannot be serialised.

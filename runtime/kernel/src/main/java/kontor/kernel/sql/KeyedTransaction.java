@@ -18,6 +18,9 @@ public final class KeyedTransaction {
     /** H2's error for a statement that needs an administrator. */
     private static final int H2_NOT_ADMIN = 90040;
 
+    /** MySQL's warning that a rollback has left the changes of a table without transactions. */
+    private static final int MYSQL_INCOMPLETE_ROLLBACK = 1196;
+
     private final SqlSession session;
     private final StepTable table;
     private final Key key;
@@ -46,7 +49,7 @@ public final class KeyedTransaction {
     /** Returns the result of the attempt that has committed: this one or an earlier one. */
     public static String execute(SqlSession session, StepTable table, Key key, SqlWork<String> body) throws Exception {
         try {
-            var attempt = new KeyedTransaction(session, table, key);
+            var attempt = new KeyedTransaction(session, new StepTable(table.name(), session.dialect()), key);
             var earlier = attempt.claim(true);
             var result = earlier.isPresent() ? earlier.get() : attempt.commit(body);
             attempt.sync();
@@ -94,6 +97,9 @@ public final class KeyedTransaction {
     private void rollBackAfter(SQLException refused) throws SQLException {
         session.rollback();
         session.requireRunning();
+        if (session.dialect().isReadOnly(refused)) {
+            session.noteReadOnly();
+        }
         if (session.isBroken() || session.dialect().isConflict(refused)) {
             throw refused;
         }
@@ -103,7 +109,7 @@ public final class KeyedTransaction {
         if (row.result() == null) {
             throw new KontorException(
                     Code.SQL_OUTCOME_UNKNOWN,
-                    "an earlier attempt has committed in the middle of its body, as a procedure may, and then failed."
+                    "an attempt has committed in the middle of its body, as a procedure may, and then failed."
                             + " Take back what it wrote, delete the row with the step_key '" + key.text() + "' from "
                             + table.name() + ", and retry the run");
         }
@@ -118,7 +124,54 @@ public final class KeyedTransaction {
                             + " keeps. Look at the database. If it has not, retry the run with a longer keep; otherwise cancel it");
         }
         key.doubt().set(false);
-        var result = BodyConnection.lend(session, this::executeForBody, body);
+        try {
+            var result = BodyConnection.lend(session, this::executeForBody, body);
+            complete(result);
+            return commitWith(result);
+        } catch (Exception e) {
+            if (!key.doubt().get()) {
+                requireRolledBack(e);
+            }
+            throw PostgresGuard.isRefusedCommit(e) ? triedToCommit() : e;
+        }
+    }
+
+    private static KontorException triedToCommit() {
+        return BodyConnection.endsTransaction("has tried to commit");
+    }
+
+    /** Rolls back, and asks the database whether that has taken everything back. A refusal or a retry would otherwise hide what is left. */
+    private void requireRolledBack(Exception cause) {
+        session.rollback();
+        try {
+            if (!session.isBroken() && session.dialect() == Dialect.MYSQL && hasWarning(MYSQL_INCOMPLETE_ROLLBACK)) {
+                throw new KontorException(
+                        Code.SQL_OUTCOME_UNKNOWN,
+                        "the body has written to a table without transactions, such as one of MyISAM, and then failed, so the rollback"
+                                + " has left those rows. Take them back, convert the table to InnoDB, and retry the run. The failure: "
+                                + cause.getMessage());
+            }
+            if (!session.isBroken()) {
+                table.find(session, key.text()).ifPresent(this::resultOf);
+            }
+        } catch (SQLException e) {
+            // The next attempt looks for the key again.
+        }
+    }
+
+    private boolean hasWarning(int code) throws SQLException {
+        try (var statement = session.connection().createStatement();
+                var warnings = statement.executeQuery("show warnings")) {
+            while (warnings.next()) {
+                if (warnings.getInt("Code") == code) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private void complete(String result) throws SQLException {
         try {
             if (lost != null || !table.complete(session, key.text(), result)) {
                 throw lostKey();
@@ -131,6 +184,9 @@ public final class KeyedTransaction {
             }
             throw failure == null ? e : caught(failure);
         }
+    }
+
+    private String commitWith(String result) throws SQLException {
         key.doubt().set(true);
         try {
             session.commit();
@@ -179,6 +235,9 @@ public final class KeyedTransaction {
         try {
             return commits ? withoutKey(call) : call.make();
         } catch (SQLException e) {
+            if (PostgresGuard.isRefusedCommit(e)) {
+                throw triedToCommit();
+            }
             // Each later statement only says that the transaction is aborted.
             failure = failure != null && "25P02".equals(e.getSQLState()) ? failure : e;
             throw e;

@@ -17,6 +17,7 @@ public final class SqlSession {
     private volatile boolean committing;
     private volatile boolean broken;
     private volatile boolean changed;
+    private volatile boolean readOnly;
 
     /** A call of the driver. */
     @FunctionalInterface
@@ -96,8 +97,18 @@ public final class SqlSession {
         changed = true;
     }
 
-    /** Whether a body has changed the schema, the role or another setting. The next step might find another table of keys. */
-    public boolean isChanged() {
+    void noteReadOnly() {
+        readOnly = true;
+        broken = true;
+    }
+
+    /** Whether the server takes no writes. After a failover, a new connection may lead to one that does. */
+    public boolean isReadOnly() {
+        return readOnly;
+    }
+
+    /** Whether a body is known to have changed the schema, the role or another setting. */
+    boolean isChanged() {
         return changed;
     }
 

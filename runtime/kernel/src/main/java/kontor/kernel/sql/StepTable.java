@@ -60,8 +60,8 @@ public record StepTable(String name, Dialect dialect) {
         return new KontorException(
                 Code.SQL_TABLE_UNUSABLE,
                 "the table " + name + " cannot be used: " + refused.getMessage()
-                        + ". The database's user needs select, insert, update and delete on it, and a body that changes the"
-                        + " schema needs the table named with its own. If it is missing: "
+                        + ". The database's user needs select, insert, update and delete on it. Except in PostgreSQL, a body that"
+                        + " changes the schema needs the table named with its own. If it is missing: "
                         + definition());
     }
 
@@ -73,7 +73,8 @@ public record StepTable(String name, Dialect dialect) {
      */
     void insert(SqlSession session, String key, Instant expires, Duration idle) throws SQLException {
         var values = dialect == Dialect.POSTGRESQL
-                ? "select ?, ? from set_config('idle_in_transaction_session_timeout', ?, true)"
+                ? "select ?, ? from set_config('idle_in_transaction_session_timeout', ?, true); "
+                        + PostgresGuard.FORBID_COMMIT
                 : "values (?, ?)";
         try (var insert =
                 session.connection().prepareStatement("insert into " + name + " (step_key, expires_at) " + values)) {
@@ -82,7 +83,7 @@ public record StepTable(String name, Dialect dialect) {
             if (dialect == Dialect.POSTGRESQL) {
                 insert.setString(3, Long.toString(Math.min(idle.toMillis(), Integer.MAX_VALUE)));
             }
-            session.execute(insert, insert::executeUpdate);
+            session.execute(insert, insert::execute);
         }
     }
 
@@ -98,6 +99,12 @@ public record StepTable(String name, Dialect dialect) {
 
     /** Adds the result to a key. Returns false if the transaction no longer holds the key. */
     boolean complete(SqlSession session, String key, String result) throws SQLException {
+        return dialect == Dialect.POSTGRESQL
+                ? PostgresGuard.afterBody(session, () -> addResult(session, key, result))
+                : addResult(session, key, result);
+    }
+
+    private boolean addResult(SqlSession session, String key, String result) throws SQLException {
         try (var update = session.connection()
                 .prepareStatement(
                         "update " + name + " set result_json = ? where step_key = ? and result_json is null")) {

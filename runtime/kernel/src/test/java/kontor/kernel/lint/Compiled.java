@@ -106,8 +106,16 @@ final class Compiled extends ClassLoader {
 
     /** Returns the calls of the business {@code Shop.Yard}, whose libraries are those of the tests. */
     List<OutsideCall> outsideCalls() throws ClassNotFoundException {
+        return analysed().outsideCalls();
+    }
+
+    List<String> capturedChanges() throws ClassNotFoundException {
+        return analysed().capturedChanges();
+    }
+
+    private BusinessCode analysed() throws ClassNotFoundException {
         var yard = loadClass("com.acme.Shop$Yard").asSubclass(Business.class);
-        return new BusinessCode(List.of(), List.of(yard), this::anyBytes).outsideCalls();
+        return new BusinessCode(List.of(), List.of(yard), this::anyBytes);
     }
 
     private byte @Nullable [] anyBytes(String internalName) {

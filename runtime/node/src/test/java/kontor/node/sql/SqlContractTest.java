@@ -7,6 +7,7 @@ import static kontor.sdk.Do.*;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -22,6 +23,7 @@ import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.SqlTask;
 import kontor.sdk.Retry;
+import kontor.testkit.postgres.MariaDbServer;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,12 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The behaviour that is the same in PostgreSQL, H2 and SQLite. */
+/** The behaviour that is the same in PostgreSQL, MariaDB, H2 and SQLite. */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"postgres", "h2", "sqlite"})
+@ValueSource(strings = {"postgres", "mariadb", "h2", "sqlite"})
 class SqlContractTest {
     private static final Map<String, Database> DATABASES = new HashMap<>();
+    private static MariaDbServer mariadb;
     private static Desk desk;
 
     private final String source;
@@ -52,24 +55,31 @@ class SqlContractTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         DATABASES.put("postgres", Database.in(PostgresServer.shared()));
+        mariadb = new MariaDbServer();
+        DATABASES.put("mariadb", new Database(mariadb.url(), "kontor", ""));
         DATABASES.put("h2", new Database("jdbc:h2:" + folder.resolve("books"), "sa", ""));
         DATABASES.put("sqlite", new Database("jdbc:sqlite:" + folder.resolve("books.db"), "", ""));
         var settings = new StringBuilder();
         DATABASES.forEach((name, database) -> {
             database.execute("create table ledger (id varchar(40), amount int check (amount > 0))");
-            settings.append(database.entry(name, ""));
+            settings.append(database.entry(name, "")).append(database.entry(name + "-single", "pool-size = 1"));
         });
         desk = new Desk(folder, settings.toString());
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         desk.close();
+        mariadb.close();
     }
 
     private void post(Connection connection) throws SQLException {
         executions.incrementAndGet();
         execute(connection, "insert into ledger values ('" + id + "', 1)");
+    }
+
+    private boolean isOneOf(String... sources) {
+        return List.of(sources).contains(source);
     }
 
     private long rows() {
@@ -193,6 +203,7 @@ class SqlContractTest {
                 connection -> connection.setAutoCommit(true),
                 connection -> connection.unwrap(Connection.class).commit(),
                 connection -> connection.createStatement().getConnection().commit(),
+                connection -> connection.getMetaData().getConnection().commit(),
                 connection -> execute(connection, "/* done */ COMMIT"),
                 connection -> connection.prepareStatement("select ';'; rollback"));
         for (var ending : endings) {
@@ -249,27 +260,110 @@ class SqlContractTest {
                     execute(connection, "create table late (id int)");
                     throw refuse("no");
                 }))
-                .startsWith(source.equals("h2") ? "failed KON-4614" : "refused");
+                .startsWith(isOneOf("h2", "mariadb") ? "failed KON-4614" : "refused");
         assertThat(rows()).isZero();
     }
 
     @Test
-    void aCommitBehindTheConnectionsBackIsNeverRepeated() {
-        assertThat(transaction(connection -> {
-                    post(connection);
-                    connection.getMetaData().getConnection().commit();
-                    throw new SQLException("too late");
-                }))
-                .startsWith("failed KON-4615")
-                .contains("delete the row with the step_key");
-        assertThat(rows()).isOne();
+    void aCommitBehindTheConnectionsBackIsPreventedOrNeverHiddenByARefusal() {
+        var outcome = transaction(connection -> {
+            post(connection);
+            connection
+                    .createStatement()
+                    .executeQuery("select 1")
+                    .getStatement()
+                    .getConnection()
+                    .commit();
+            throw refuse("too late");
+        });
+
+        assertThat(outcome)
+                .matches(
+                        isOneOf("postgres")
+                                ? "failed KON-4614 .*"
+                                : "failed KON-4615 .*delete the row with the step_key.*");
+        assertThat(rows()).isEqualTo(isOneOf("postgres") ? 0 : 1);
+    }
+
+    @Test
+    void noStatementOfTheDialectCommitsHalfOfABody() {
+        var endings = switch (source) {
+            case "postgres" ->
+                List.of(
+                        "END",
+                        "end work",
+                        "select e'\\''; commit; --'",
+                        "create function f() returns int return 1; commit",
+                        "prepare transaction 'x'");
+            case "mariadb" ->
+                List.of(
+                        "lock tables ledger write",
+                        "begin",
+                        "analyze table ledger",
+                        "flush tables",
+                        "set session autocommit = 1");
+            case "sqlite" -> List.of("end transaction");
+            default -> List.of("set autocommit true");
+        };
+        for (var ending : endings) {
+            assertThat(transaction(connection -> {
+                        post(connection);
+                        assertThatThrownBy(() -> execute(connection, ending)).isInstanceOf(SQLException.class);
+                        assertThatThrownBy(() -> post(connection)).isInstanceOf(SQLException.class);
+                    }))
+                    .as(ending)
+                    .startsWith("failed KON-4614");
+        }
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void whatAFunctionLeavesInTheSessionReachesNoLaterStep() {
+        record Trace(String leave, String look) {}
+        var temporary = new Trace("create temporary table scratch (n int)", "create temporary table scratch (n int)");
+        var traces = switch (source) {
+            case "postgres" ->
+                List.of(
+                        temporary,
+                        new Trace(
+                                "select set_config('app.tenant', 'north', false)",
+                                "select 1 where current_setting('app.tenant', true) = 'north'"),
+                        new Trace(
+                                "select pg_advisory_lock(49)",
+                                "select 1 from pg_locks where locktype = 'advisory' and objid = 49"));
+            case "mariadb" ->
+                List.of(
+                        temporary,
+                        new Trace("select @tenant := 'north'", "select 1 from dual where @tenant is not null"));
+            case "h2" -> List.of(new Trace("select set(@tenant, 'north')", "select 1 where @tenant is not null"));
+            default -> List.of(temporary);
+        };
+        var single = source + "-single";
+        for (var trace : traces) {
+            assertThat(desk.outcome(() -> api.sql(single).transaction("leave", one -> execute(one, trace.leave()))))
+                    .isEqualTo("completed");
+            assertThat(desk.outcome(() -> api.sql(single).transaction("look", one -> {
+                        try (var statement = one.createStatement()) {
+                            assertThat(statement.execute(trace.look())
+                                            && statement.getResultSet().next())
+                                    .isFalse();
+                        }
+                    })))
+                    .as(trace.leave())
+                    .isEqualTo("completed");
+        }
     }
 
     @Test
     void aRollbackBehindTheConnectionsBackIsNoSuccess() {
         assertThat(transaction(connection -> {
                     post(connection);
-                    connection.getMetaData().getConnection().rollback();
+                    connection
+                            .createStatement()
+                            .executeQuery("select 1")
+                            .getStatement()
+                            .getConnection()
+                            .rollback();
                     post(connection);
                 }))
                 .contains("failed", "rolled back in the middle of its body");
@@ -297,7 +391,7 @@ class SqlContractTest {
                             case "sqlite" -> "failed .* has caught an error .* CHECK constraint";
                             default -> "completed";
                         });
-        assertThat(rows()).isEqualTo(source.equals("h2") ? 2 : 0);
+        assertThat(rows()).isEqualTo(isOneOf("h2", "mariadb") ? 2 : 0);
         assertThat(transaction(this::post)).isEqualTo("completed");
     }
 
@@ -313,6 +407,7 @@ class SqlContractTest {
         var hidden = switch (source) {
             case "postgres" -> "with one as (" + insert + " returning id) select * from one";
             case "sqlite" -> "with one as (select 1) " + insert;
+            case "mariadb" -> "execute immediate \"" + insert + "\"";
             default -> "select * from final table (" + insert + ")";
         };
         desk.outcome(() -> api.sql(source).query("find", String.class, connection -> {
@@ -332,7 +427,13 @@ class SqlContractTest {
         var run = desk.start(() -> api.sql(source).transaction("post", connection -> {
             post(connection);
             try {
-                execute(connection, source.equals("postgres") ? "select pg_sleep(3600)" : endless);
+                execute(
+                        connection,
+                        switch (source) {
+                            case "postgres" -> "select pg_sleep(3600)";
+                            case "mariadb" -> "select count(*) from seq_1_to_1000000000000000 where rand() < 2";
+                            default -> endless;
+                        });
             } catch (SQLException e) {
                 stopped.set(true);
             }

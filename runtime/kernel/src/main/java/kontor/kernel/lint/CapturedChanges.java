@@ -1,0 +1,162 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import kontor.kernel.guard.Reach;
+import kontor.sdk.spi.Code;
+
+/**
+ * Finds the bodies of steps, branches and {@code each} that change a variable of the rule around them. A replay skips a step, and a branch
+ * works on a copy, so the rule loses the change.
+ */
+final class CapturedChanges {
+    private static final Set<String> BRANCHING = Set.of("all", "first", "each");
+    private static final Pattern CONTAINER = Pattern.compile(
+            "java/lang/(StringBuilder|StringBuffer|Appendable)|java/util/(concurrent/)?(atomic/\\w+|\\w*(Collection|List|Set|Map|Queue|Deque|Iterator)"
+                    + "|Vector|Stack|Hashtable|Properties|StringJoiner|Collections|Arrays|Map\\$Entry)");
+    private static final Pattern CHANGE = Pattern.compile(
+            "(add|put|remove|set|compute|replace|offer|poll|delete|append|getAnd|compareAnd|increment|decrement)\\w*|\\w+AndGet"
+                    + "|clear|retainAll|merge|sort|push|pop|insert|reverse|shuffle|swap|fill|accumulate|lazySet");
+    private static final Pattern PART =
+            Pattern.compile("get|getFirst|getLast|getOrDefault|values|keySet|entrySet|iterator|subList|reversed");
+
+    private final Map<MethodKey, Method> methods = new HashMap<>();
+    private final Bodies bodies = new Bodies(methods::get);
+    private final Map<MethodKey, Map<Integer, Change>> known = new HashMap<>();
+    private final Set<Change> found = new LinkedHashSet<>();
+
+    /** An operation that changes a value, with its place in the source. */
+    record Change(String operation, String file, int line) {
+        /** Returns the warning about a rule that has this in a body. */
+        String warning(String rule) {
+            return Code.CAPTURED_VALUE_CHANGED + " rule " + rule
+                    + " changes a captured value inside a step, a branch or each: " + operation
+                    + " (" + file + ":" + line
+                    + "). The rule does not see that change after a replay, or from another branch."
+                    + " Return the value as the result instead";
+        }
+    }
+
+    /** A lambda, with its changes to the values that it has captured. */
+    private record Lambda(List<Change> changes) {}
+
+    private CapturedChanges(List<Method> code) {
+        code.forEach(method -> methods.put(method.key(), method));
+    }
+
+    static List<Change> in(List<Method> code) {
+        var scan = new CapturedChanges(code);
+        code.forEach(method -> scan.changedArguments(method.key()));
+        return List.copyOf(scan.found);
+    }
+
+    /** Returns the changes that a method makes to its arguments, by their numbers. */
+    private Map<Integer, Change> changedArguments(MethodKey key) {
+        var method = methods.get(key);
+        if (method == null) {
+            return Map.of();
+        }
+        // Noting the map first ends a recursion.
+        var changes = new HashMap<Integer, Change>();
+        var earlier = known.putIfAbsent(key, changes);
+        if (earlier == null) {
+            method.model()
+                    .code()
+                    .ifPresent(code -> Operands.follow(code, new Walk(method, changes), Bodies.arguments(method)));
+        }
+        return earlier == null ? changes : earlier;
+    }
+
+    private static boolean changesFirstArgument(MethodKey call) {
+        return CONTAINER.matcher(call.owner()).matches()
+                && CHANGE.matcher(call.name()).matches();
+    }
+
+    private final class Walk implements Operands.Interpreter {
+        private final Method method;
+        private final Map<Integer, Change> changes;
+        private int lambdas;
+        private int lastLine;
+
+        Walk(Method method, Map<Integer, Change> changes) {
+            this.method = method;
+            this.changes = changes;
+        }
+
+        private Change change(String operation, int line) {
+            return new Change(operation, new Frame(method, line, null, false, 0).file(), line);
+        }
+
+        private void note(Object value, Change change) {
+            if (value instanceof Bodies.Argument(int number)) {
+                changes.putIfAbsent(number, change);
+            }
+        }
+
+        private Map<Integer, Change> changesOf(MethodKey callee, int line) {
+            return changesFirstArgument(callee)
+                    ? Map.of(0, change(Reach.written(callee.owner(), callee.name()), line))
+                    : Map.copyOf(changedArguments(callee));
+        }
+
+        @Override
+        public Object field(FieldInstruction load) {
+            return Operands.UNKNOWN;
+        }
+
+        @Override
+        public void at(int line) {
+            lastLine = line;
+        }
+
+        @Override
+        public void assigned(Object owner, int line) {
+            note(owner, change("an assignment", line));
+        }
+
+        @Override
+        public Object call(InvokeInstruction call, List<Object> arguments, int line) {
+            var callee = MethodKey.of(call);
+            changesOf(callee, line).forEach((number, change) -> {
+                if (number < arguments.size()) {
+                    note(arguments.get(number), change);
+                }
+            });
+            if (callee.owner().startsWith("kontor/sdk/")
+                    && BRANCHING.contains(callee.name())
+                    && !arguments.isEmpty()
+                    && arguments.getLast() instanceof Lambda(var ofBranch)) {
+                found.addAll(ofBranch);
+            }
+            boolean isPart = !arguments.isEmpty()
+                    && CONTAINER.matcher(callee.owner()).matches()
+                    && PART.matcher(callee.name()).matches();
+            return isPart ? arguments.getFirst() : Operands.UNKNOWN;
+        }
+
+        @Override
+        public Object dynamic(InvokeDynamicInstruction call, List<Object> captured) {
+            var ofCaptured = new ArrayList<Change>();
+            for (var body : MethodKey.handles(call)) {
+                changesOf(body, lastLine).forEach((number, change) -> {
+                    if (number < captured.size()) {
+                        ofCaptured.add(change);
+                        note(captured.get(number), change);
+                    }
+                });
+            }
+            if (bodies.isBody(method, lambdas++)) {
+                found.addAll(ofCaptured);
+            }
+            return new Lambda(ofCaptured);
+        }
+    }
+}
