@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param publicPaths the paths under {@code /api} that need no token, such as {@code GET /products/*}
  * @param perMinute the requests per minute for each address that calls without an account; 0 for no limit
  * @param proxies the number of proxies in front of the node that add to {@code X-Forwarded-For}
+ * @param hidesErrors whether {@code /api} withholds the details of errors, which may be about other customers
  */
 public record CustomerSettings(
         @Nullable String publicUrl,
@@ -21,7 +22,8 @@ public record CustomerSettings(
         List<String> origins,
         List<String> publicPaths,
         int perMinute,
-        int proxies) {
+        int proxies,
+        boolean hidesErrors) {
     /** No origins, no public paths and no links. */
     public static final CustomerSettings NONE = new CustomerSettings(null, Duration.ZERO, List.of(), List.of(), 0, 0);
 
@@ -30,5 +32,16 @@ public record CustomerSettings(
         origins = List.copyOf(origins);
         publicPaths = List.copyOf(publicPaths);
         publicPaths.forEach(PublicPath::parse);
+    }
+
+    /** Creates the settings of a node that shows the details of errors. */
+    public CustomerSettings(
+            @Nullable String publicUrl,
+            Duration taskLinks,
+            List<String> origins,
+            List<String> publicPaths,
+            int perMinute,
+            int proxies) {
+        this(publicUrl, taskLinks, origins, publicPaths, perMinute, proxies, false);
     }
 }

@@ -60,13 +60,13 @@ public record RawBody(Encoding encoding, String content) {
             case TEXT -> content.getBytes(StandardCharsets.UTF_8);
             case BASE64 -> Base64.getDecoder().decode(content);
             case GZIP -> unpacked(Base64.getDecoder().decode(content));
-            case FILE -> StoredFile.withId(content).bytes();
+            case FILE -> new StoredFile(content).bytes();
         };
     }
 
     /** Returns the bytes as a file: the one in which they have arrived, or else a new one with this name and type. */
     public StoredFile file(String name, String type) {
-        return encoding == Encoding.FILE ? StoredFile.withId(content) : StoredFile.create(name, type, bytes());
+        return encoding == Encoding.FILE ? new StoredFile(content) : StoredFile.create(name, type, bytes());
     }
 
     /** Returns the bytes, decoded as UTF-8. */

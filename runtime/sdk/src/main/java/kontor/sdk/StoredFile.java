@@ -30,13 +30,15 @@ public final class StoredFile {
      */
     public record About(String id, String name, String type, long size, String sha256) {}
 
-    private StoredFile(String id) {
+    StoredFile(String id) {
         this.id = id;
     }
 
-    /** Returns a reference to the file with this id. */
+    /** Returns a reference to the file with this id. A rule that answers {@code /api} may have to call {@link #checked} on it. */
     public static StoredFile withId(String id) {
-        return new StoredFile(Objects.requireNonNull(id, "id"));
+        Objects.requireNonNull(id, "id");
+        FileAccess.noteText(id);
+        return new StoredFile(id);
     }
 
     /**
@@ -103,6 +105,23 @@ public final class StoredFile {
     /** Returns a URL at which anyone may download the file for this long, at most a year. */
     public String link(Duration validity) {
         return FileAccess.current().link(id, validity);
+    }
+
+    /**
+     * Returns who has uploaded it: {@code api:ACCOUNT} for a request to {@code /api}, {@code api:} for one without an account, and the
+     * caller's name for {@code POST /files}. It is null for any other file.
+     */
+    public @Nullable String uploader() {
+        return FileAccess.current().uploader(id);
+    }
+
+    /**
+     * Returns this file, and states that the rule has checked that its caller at {@code /api} may use it. Without that, a file whose id is
+     * in the request, or is given to {@link #withId}, may be refused (KON-1813) unless that caller has uploaded it, or the rule has read an entity that holds it.
+     */
+    public StoredFile checked() {
+        FileAccess.current().allow(id);
+        return this;
     }
 
     @Override

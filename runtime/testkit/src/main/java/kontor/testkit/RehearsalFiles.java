@@ -7,8 +7,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.file.FileTypes;
@@ -25,8 +27,34 @@ final class RehearsalFiles implements FileStore {
 
     private record Stored(StoredFile.About about, Supplier<InputStream> content) {}
 
+    /** The files that the story has made without a crash, in order, by their step, name and type. */
+    private final Map<List<String>, List<StoredFile.About>> made = new ConcurrentHashMap<>();
+
+    private volatile boolean isRepetition;
+
+    /** Begins a play of the story. A repetition gets the files of the first play, because a PDF differs each time that it is made. */
+    void play(boolean repeats) {
+        isRepetition = repeats;
+        if (!repeats) {
+            made.clear();
+        }
+    }
+
     @Override
     public StoredFile.About put(NewFile file, InputStream content) {
+        var about = store(file, content);
+        if (file.key() == null) {
+            return about;
+        }
+        var earlier =
+                made.computeIfAbsent(List.of(file.key(), file.name(), about.type()), _ -> new CopyOnWriteArrayList<>());
+        if (!isRepetition) {
+            earlier.add(about);
+        }
+        return isRepetition && earlier.size() == 1 ? earlier.getFirst() : about;
+    }
+
+    private StoredFile.About store(NewFile file, InputStream content) {
         try {
             var bytes = content.readAllBytes();
             var type = FileTypes.of(file, bytes);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.StoredFile;
@@ -57,5 +58,29 @@ final class FileRehearsalTest {
                     assertThat(world.about(attached).name()).isEqualTo("Copy of letter.txt");
                     assertThat(world.bytes(attached)).asString(UTF_8).isEqualTo("DEAR ADA");
                 });
+    }
+
+    /** Prints a document that differs each time, as a PDF does. */
+    public static final class Printer implements Business {
+        private static final AtomicInteger PRINTS = new AtomicInteger();
+
+        final Rule print = on($.Webhook.received, _ -> {
+            var file = step(
+                    "print",
+                    StoredFile.class,
+                    _ -> StoredFile.create(
+                            "a.txt", "text/plain", ("print " + PRINTS.incrementAndGet()).getBytes(UTF_8)));
+            send($.Email.send, Mail.text("ada@example.com", "Print", "Attached").attach(file));
+        });
+    }
+
+    @Test
+    void aFileThatDiffersEachTimeItIsMadeIsNoDifferenceAfterACrash() {
+        rehearse(Printer.class)
+                .when($.Webhook.received, Webhook.Received.of("scanner", "1", null, null))
+                .afterCrashAtEveryStep()
+                .thenSends($.Email.send, mail -> mail.attachments().size() == 1);
+
+        assertThat(Printer.PRINTS).hasValueGreaterThan(1);
     }
 }

@@ -36,6 +36,7 @@ public final class Problems {
             Map.entry(413, "Too large"),
             Map.entry(414, "Request line too long"),
             Map.entry(415, "Media type not supported"),
+            Map.entry(416, "Range not satisfiable"),
             Map.entry(422, "Does not fit"),
             Map.entry(429, "Too many requests"),
             Map.entry(431, "Headers too large"),
@@ -91,6 +92,11 @@ public final class Problems {
     /** Returns the problem for a refusal, such as one from a run. */
     public static Reply of(String code, String detail) {
         return of(status(code), code, detail, List.of());
+    }
+
+    /** Returns a problem whose detail only repeats its title. */
+    public static Reply withoutDetail(String code) {
+        return of(code, TITLES.getOrDefault(status(code), "Refused"));
     }
 
     /**

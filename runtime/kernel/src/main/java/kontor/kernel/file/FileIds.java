@@ -1,11 +1,13 @@
 package kontor.kernel.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.FileForm;
@@ -40,6 +42,18 @@ public final class FileIds {
         var ids = new HashSet<String>();
         forEachMentioned(value, ids::add);
         return ids;
+    }
+
+    /** Returns the ids that one value of a record holds as files. The supplier returns those that the whole record declares. */
+    public static Set<String> heldIn(JsonNode value, Supplier<Collection<String>> declared) {
+        var files = mentioned(value);
+        if (!files.isEmpty()) {
+            files.retainAll(declared.get());
+            // A note may have a link to a file that another value of the record holds.
+            var text = Json.text(value);
+            files.removeIf(id -> !text.contains('"' + id + '"'));
+        }
+        return files;
     }
 
     /** Returns the ids that a shape declares in a value, by their JSON pointers. */

@@ -6,6 +6,7 @@ import kontor.kernel.model.Erased;
 import kontor.sdk.KontorException;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a node or a rehearsal. All calls block. They are refused with KON-1800 or KON-1801 for a file that is unknown or forgotten,
@@ -28,6 +29,12 @@ public interface FileStore {
 
     /** Returns a signed URL of a file, which is kept at least until the link expires. */
     String link(String id, Duration validity);
+
+    /** Returns the caller who has uploaded a file; null for any other file. */
+    default @Nullable String uploader(String id) {
+        about(id);
+        return null;
+    }
 
     /** Returns the refusal of an id that names no file. */
     static KontorException unknown(String id) {

@@ -63,7 +63,9 @@ public final class FileTypes {
     /** Returns the type to store. Refused (KON-1803) if the declared one is malformed, or if the first bytes contradict it. */
     public static String of(NewFile file, byte[] firstBytes) {
         var head = head(firstBytes);
-        var declared = file.type().toLowerCase(Locale.ROOT);
+        // A browser declares a picture by the ending of its name, and a customer cannot correct that.
+        var declared = (ApiUploads.isCustomer(file.uploader()) ? corrected(file, firstBytes) : file.type())
+                .toLowerCase(Locale.ROOT);
         var type = essence(declared);
         if (UNDECLARED.contains(type)) {
             return guessed(file.name(), head);

@@ -19,6 +19,11 @@ public interface ServedFiles extends FileStore {
 
     Referrers referrers(String id);
 
+    @Override
+    default @Nullable String uploader(String id) {
+        return referrers(id).uploader();
+    }
+
     /** Keeps a file to which a reference is about to be stored. */
     void expectReference(String id);
 

@@ -12,9 +12,10 @@ public final class Erased {
 
     private Erased() {}
 
-    /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0 or false. */
+    /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0, false or an empty collection. */
     public static boolean isBlank(JsonNode value) {
         return TEXT.equals(value.textValue())
+                || (value.isContainerNode() && value.isEmpty())
                 || (value.isBoolean() && !value.booleanValue())
                 || (value.isNumber() && value.decimalValue().signum() == 0);
     }

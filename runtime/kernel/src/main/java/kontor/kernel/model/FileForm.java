@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import kontor.sdk.RawBody;
+import kontor.sdk.StoredFile;
 import org.jspecify.annotations.Nullable;
 
 /** The form of a {@link StoredFile}: a text that is the id of a file. */

@@ -260,7 +260,7 @@ public final class Json {
 
         @Override
         protected StoredFile _deserialize(String id, DeserializationContext context) {
-            return StoredFile.withId(id);
+            return FileReferences.to(id);
         }
     }
 

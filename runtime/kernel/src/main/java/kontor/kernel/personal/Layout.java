@@ -7,9 +7,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,15 @@ public final class Layout {
     /** Whether a field, or the field in which a dotted path begins, is personal or has personal parts. */
     public boolean covers(String path) {
         return member(path.split("\\.", 2)[0]) != null;
+    }
+
+    /** Whether some changed fields include one that names the person of other fields. */
+    public boolean namesOwnerIn(JsonNode fields) {
+        return Stream.concat(
+                        Stream.ofNullable(owner),
+                        members.stream().map(Member::owner).filter(Objects::nonNull))
+                .flatMap(one -> one.names().stream())
+                .anyMatch(name -> !name.equals("id") && fields.has(name));
     }
 
     /** Returns a copy of a record with its personal values replaced. Nulls are skipped. */
@@ -172,6 +183,19 @@ public final class Layout {
         return members.stream()
                 .map(member -> member.owner() == null ? null : member.owner().in(record))
                 .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the ids that a record names with {@code @Personal(of = …)} as entities of a noun. */
+    public List<String> holders(NounModel noun, JsonNode record) {
+        return members.stream()
+                .map(Member::owner)
+                .filter(Objects::nonNull)
+                .filter(holder -> holder.noun().equals(noun.firstName()))
+                .flatMap(holder -> holder.names().stream())
+                .filter(record::hasNonNull)
+                .map(name -> record.get(name).asText())
                 .distinct()
                 .toList();
     }

@@ -35,7 +35,7 @@ final class LayoutReader {
     static final Map<Class<?>, Set<String>> COPIES = Map.of(
             Delivery.class, Set.of("to", "subject", "body", "html", "error", "unsubscribe"),
             Task.class, Set.of("title", "assignee", "reason", "data"),
-            AgentExchange.class, Set.of("question", "answer"),
+            AgentExchange.class, Set.of("question", "answer", "calls"),
             Event.class, Set.of("data"));
 
     private static final List<String> ID = List.of("id");

@@ -47,7 +47,8 @@ public final class Persons {
         return ANONYMOUS + Ids.hash("message", message, accepted.toString());
     }
 
-    static boolean isAnonymous(String person) {
+    /** Whether this names the key of a message rather than a person. */
+    public static boolean isAnonymous(String person) {
         return person.startsWith(ANONYMOUS);
     }
 

@@ -7,7 +7,7 @@ import kontor.sdk.spi.Code;
 
 /**
  * The forgetting of persons. It belongs to the encryption around a store, or to the imitation of it in rehearsals; a store that only keeps
- * rows leaves all three methods as they are.
+ * rows leaves these methods as they are.
  */
 public interface Erasing {
     /**
@@ -23,6 +23,19 @@ public interface Erasing {
     /** Whether a {@linkplain kontor.kernel.personal.Persons person} is forgotten. */
     default CompletionStage<Boolean> isForgotten(String person) {
         return CompletableFuture.completedStage(false);
+    }
+
+    /**
+     * Makes a person the owner of a file that is about to become their personal value. Returns false if the file has another owner, with
+     * whom it would be erased.
+     */
+    default CompletionStage<Boolean> reserveFile(String file, String person) {
+        return CompletableFuture.completedStage(true);
+    }
+
+    /** Takes such a reservation back, unless a personal value with the file has been stored. */
+    default CompletionStage<Void> releaseFile(String file, String person) {
+        return CompletableFuture.completedStage(null);
     }
 
     /**

@@ -8,6 +8,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.spi.Code;
 
 /**
@@ -87,7 +88,15 @@ public final class Branches {
         return STOPPER + run;
     }
 
-    /** Whether a child run was cancelled by a run above it, and not by an operator. */
+    /** Whether a child run was cancelled by a run above it, and by no operator. */
+    public static boolean isStopped(RunRecord run) {
+        return run.isCancelling()
+                && run.operations().stream()
+                        .filter(one -> one.operation() == Operation.CANCEL)
+                        .allMatch(one -> isStopper(run, one));
+    }
+
+    /** Whether one cancellation of a child run comes from a run above it. */
     public static boolean isStopper(RunRecord run, OperationRecord cancellation) {
         return run.row() != null
                 && cancellation.by() != null

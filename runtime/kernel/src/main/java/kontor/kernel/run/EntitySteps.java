@@ -144,6 +144,10 @@ final class EntitySteps {
 
     private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
         kontor.kernel.message.Admission.checkId(id, "/id");
+        return new WrittenFiles(host, steps, noun, id).around(command, () -> askEntity(noun, id, command, step, hash));
+    }
+
+    private EntityAnswer askEntity(NounModel noun, String id, EntityCommand command, int step, String hash) {
         var forgotten = steps.personal().refusalOf(noun, id, command);
         if (forgotten != null) {
             return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());

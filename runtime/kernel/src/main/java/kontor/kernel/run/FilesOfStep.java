@@ -6,6 +6,7 @@ import kontor.kernel.file.FileStore;
 import kontor.kernel.file.NewFile;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.FileAccess;
+import org.jspecify.annotations.Nullable;
 
 /** The methods of a file in the body of a step. An attempt that stores the same content as an earlier one gets the same file. */
 record FilesOfStep(FileStore store, String key) implements FileAccess {
@@ -28,5 +29,24 @@ record FilesOfStep(FileStore store, String key) implements FileAccess {
     public String link(String id, Duration validity) {
         FileStore.checkValidity(validity);
         return store.link(id, validity);
+    }
+
+    @Override
+    public @Nullable String uploader(String id) {
+        return store.uploader(id);
+    }
+
+    @Override
+    public void allow(String id) {
+        if (store instanceof CallerFiles files) {
+            files.allow(id);
+        }
+    }
+
+    @Override
+    public void suspect(String id) {
+        if (store instanceof CallerFiles files) {
+            files.suspectInStep(id);
+        }
     }
 }

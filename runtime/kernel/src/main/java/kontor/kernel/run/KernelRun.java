@@ -32,6 +32,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Allowance;
+import kontor.sdk.EarlyAnswer;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.KontorException;
@@ -142,9 +143,21 @@ public final class KernelRun implements Run {
     }
 
     private void body() {
-        AttemptBody body = () -> rule.body().run(input());
+        AttemptBody body = this::answer;
         var end = body.ended(rule.answers(), host.provisions().secrets());
         steps.journal().end(batch == null ? end : batch.unlessMemberWasErased(end));
+    }
+
+    private JsonNode answer() throws Exception {
+        var files = new FileSteps(host, steps);
+        JsonNode answer;
+        try {
+            answer = rule.body().run(input());
+        } catch (EarlyAnswer early) {
+            files.checkedResponse(Json.of(early.answer()));
+            throw early;
+        }
+        return files.checkedResponse(answer);
     }
 
     private Message input() {
@@ -281,7 +294,12 @@ public final class KernelRun implements Run {
 
     @Override
     public boolean mayFind() {
-        return !steps.journal().continuesOtherThan(StepKind.FIND);
+        var journal = steps.journal();
+        // Other code may have made a write at this step without recording it, and the write must keep its place.
+        boolean mayHaveWritten = ticket.interrupted()
+                && !ticket.run().fingerprint().equals(rule.fingerprint())
+                && journal.recordedAt(journal.next()) == null;
+        return !mayHaveWritten && !journal.continuesOtherThan(StepKind.FIND);
     }
 
     @Override
@@ -441,7 +459,7 @@ public final class KernelRun implements Run {
 
     @Override
     public <T> T agent(AgentPlan plan, String question, Class<T> type) {
-        return new AgentSteps(plan, rule.name(), steps, messages, entities).ask(question, type);
+        return new AgentSteps(plan, rule.name(), host, steps, messages, entities).ask(question, type);
     }
 
     @Override

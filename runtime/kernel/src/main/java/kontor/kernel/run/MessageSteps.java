@@ -53,7 +53,7 @@ final class MessageSteps {
     }
 
     <P> String send(Verb<P> verb, P payload, @Nullable Instant at) {
-        var data = Json.of(payload);
+        var data = checked(verb, payload);
         var request = at == null ? data : Json.object().put("at", at.toString()).<ObjectNode>set("data", data);
         return steps.send(StepKind.SEND, verb.name(), request, step -> {
                     var message = message(verb, data, step, null);
@@ -70,7 +70,7 @@ final class MessageSteps {
 
     <P, R> Outcome ask(Command<P, R> command, P payload) {
         var answering = requireAnswering(command);
-        var data = Json.of(payload);
+        var data = checked(command, payload);
         return steps.ask(StepKind.ASK, command.name(), data, step -> {
             var origin = steps.levels().origin();
             var replyTo = origin.replyTo();
@@ -85,6 +85,14 @@ final class MessageSteps {
             }
             steps.outgoing(new Outgoing(message, isLocal(command, data), null));
         });
+    }
+
+    private <P> JsonNode checked(Verb<P> verb, P payload) {
+        var data = Json.of(payload);
+        if (!steps.callerFiles().isEmpty() && steps.code().verb(verb.name()) instanceof VerbModel model) {
+            new FileSteps(host, steps).requireUsable(model.shape(), data);
+        }
+        return data;
     }
 
     private RuleModel requireAnswering(Verb<?> verb) {

@@ -242,7 +242,9 @@ public final class OwnCode extends InsideStep {
             return Thrown.causes(thrown)
                     .filter(KontorException.class::isInstance)
                     .map(KontorException.class::cast)
-                    .filter(e -> Code.fateOf(e.code()) == Code.Fate.FINAL || Code.WORD_OUTSIDE_RULE.is(e.code()))
+                    .filter(e -> Code.fateOf(e.code()) == Code.Fate.FINAL
+                            || Code.WORD_OUTSIDE_RULE.is(e.code())
+                            || Code.FILE_OF_OTHER_CALLER.is(e.code()))
                     .findFirst()
                     .orElse(null);
         } catch (Throwable unreadable) {

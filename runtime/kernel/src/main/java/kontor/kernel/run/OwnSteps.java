@@ -142,7 +142,7 @@ final class OwnSteps {
                 given.settings(),
                 given.secrets(),
                 given.resources(),
-                given.files(),
+                steps.callerFiles(),
                 tried.began());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));

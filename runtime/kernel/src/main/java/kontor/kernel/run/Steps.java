@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,7 @@ final class Steps {
     private final SeenMessages seen = new SeenMessages();
     private final Set<String> generatedIds = new HashSet<>();
     private Instant now;
+    private final CallerFiles callerFiles;
     private @Nullable TraceContext trace;
 
     Steps(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
@@ -69,6 +72,8 @@ final class Steps {
         this.journal = new RunJournal(ticket, levels, host, code, trial);
         this.calls = new CallAttempts(ticket, host, journal);
         this.now = levels.startedAt();
+        this.callerFiles =
+                new CallerFiles(levels.message(), () -> host.provisions().files());
         seen.take(message().id(), message().type(), message().accepted());
     }
 
@@ -90,7 +95,14 @@ final class Steps {
     /** Translates an entity from a step's answer into the names of the running code. */
     JsonNode entity(NounModel noun, JsonNode state) {
         journal.requireComplete(noun.shape(), state);
-        return Translation.value(noun.shape(), state);
+        var translated = Translation.value(noun.shape(), state);
+        callerFiles.see(noun.shape(), translated);
+        return translated;
+    }
+
+    /** The files of the node, as this run may use them. */
+    CallerFiles callerFiles() {
+        return callerFiles;
     }
 
     /** Whether the code is of an earlier release than the store's. */
@@ -393,7 +405,8 @@ final class Steps {
      *
      * @param check may refuse an answer before it is recorded
      */
-    Outcome call(String connector, String operation, JsonNode request, Class<?> reply, UnaryOperator<Outcome> check) {
+    Outcome call(String connector, String operation, JsonNode given, Class<?> reply, UnaryOperator<Outcome> check) {
+        JsonNode request = given.has(Run.HINT) ? given.<ObjectNode>deepCopy().without(Run.HINT) : given;
         var target = connector + "." + operation;
         var before = journal.begin(StepKind.CALL, target, request);
         var replaced = replaced(target);
@@ -405,7 +418,7 @@ final class Steps {
         var attempt = host.reads(connector, operation)
                 ? null
                 : calls.begin(key(journal.index(), target), request, before, replaced, started);
-        var outcome = check.apply(called(journal.index(), connector, operation, request, attempt));
+        var outcome = check.apply(called(journal.index(), connector, operation, given, attempt));
         journal.addObserved(shown(outcome, reply), started, attempts);
         return outcome;
     }
@@ -424,9 +437,8 @@ final class Steps {
     private Outcome called(
             int step, String connector, String operation, JsonNode request, CallAttempts.@Nullable Begun attempt) {
         var key = key(step, connector + "." + operation);
-        Callable<JsonNode> call =
-                () -> ScopedValue.where(FileStore.CURRENT, host.provisions().files())
-                        .call(() -> host.connector(connector, operation, request, key));
+        Callable<JsonNode> call = () -> ScopedValue.where(FileStore.CURRENT, callerFiles)
+                .call(() -> host.connector(connector, operation, request, key));
         try {
             return new Done(attempt == null ? call.call() : attempt.make(call));
         } catch (KontorException e) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class CustomerSection {
     private CustomerSection() {}
 
-    static CustomerSettings read(ConfigSource source) {
+    static CustomerSettings read(ConfigSource source, Environment environment) {
         var url = source.textOrNull("http.public-url");
         return new CustomerSettings(
                 url == null ? null : publicUrl(url.strip()),
@@ -23,7 +23,8 @@ final class CustomerSection {
                         .toList(),
                 source.list("http.api.public-paths"),
                 source.number("http.limits.anonymous-per-minute"),
-                source.number("http.proxies"));
+                source.number("http.proxies"),
+                environment == Environment.PRODUCTION);
     }
 
     private static String publicUrl(String text) {

@@ -7,7 +7,7 @@ import kontor.ingress.IngressSettings;
 final class HttpSection {
     private HttpSection() {}
 
-    static IngressSettings read(ConfigSource source, List<String> madeUp) {
+    static IngressSettings read(ConfigSource source, Environment environment, List<String> madeUp) {
         return new IngressSettings(
                 source.text("http.host"),
                 source.number("http.port"),
@@ -25,6 +25,6 @@ final class HttpSection {
                 JwtSection.read(source),
                 madeUp,
                 AccessSection.read(source),
-                CustomerSection.read(source));
+                CustomerSection.read(source, environment));
     }
 }

@@ -215,7 +215,7 @@ public record NodeConfig(
                 source.list("businesses").stream()
                         .map(jar -> ConfigSource.required(jar, "businesses"))
                         .toList(),
-                HttpSection.read(source, connectors.madeUp(environment)),
+                HttpSection.read(source, environment, connectors.madeUp(environment)),
                 node(source, store.shared()),
                 connectors,
                 retention(source),

@@ -61,7 +61,10 @@ final class EntitySealer {
                 var parts = person.split("/", 2);
                 names.addAll(keysOf(model.noun(parts[0]), parts[1]));
             } else {
-                names.add(Persons.key(person));
+                names.add(
+                        Persons.isAnonymous(person)
+                                ? Persons.key(person)
+                                : seals.keys().spent().currentKey(person));
             }
         }
         return names;
@@ -87,7 +90,7 @@ final class EntitySealer {
             return seals.namesIn(state);
         }
         var linked = state == null ? List.<String>of() : layout.linked(state);
-        return linked.isEmpty() ? Set.of(Persons.of(noun, id)) : keysOf(linked);
+        return keysOf(linked.isEmpty() ? List.of(Persons.of(noun, id)) : linked);
     }
 
     /**
@@ -101,7 +104,13 @@ final class EntitySealer {
     /** Encrypts a declared value. Those of its record's files that it holds are forgotten with it. */
     JsonNode sealDeclared(String person, JsonNode value, Supplier<Collection<String>> files) {
         var names = keysFor(person, value);
-        PersonalFiles.link(seals.keys(), names, value, files);
+        for (var file : FileIds.heldIn(value, files)) {
+            if (Persons.isAnonymous(person)) {
+                PersonalFiles.linkToMessage(seals.keys(), Persons.key(person), file);
+            } else {
+                PersonalFiles.link(seals.keys(), names, file);
+            }
+        }
         return seals.seal(names, value);
     }
 

@@ -17,17 +17,18 @@ import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.journal.JournalStore;
 
 /** Forgets one person, and checks whether their history still has unencrypted personal values. Blocks. */
 final class Forgetting {
     private static final int PAGE = 500;
 
     private final Store encrypting;
-    private final Store store;
+    private final JournalStore store;
     private final Model model;
     private final Seals seals;
 
-    Forgetting(Store encrypting, Store store, Model model, Seals seals) {
+    Forgetting(Store encrypting, JournalStore store, Model model, Seals seals) {
         this.encrypting = encrypting;
         this.store = store;
         this.model = model;
@@ -35,10 +36,11 @@ final class Forgetting {
     }
 
     Outcome forget(NounModel noun, String id) {
-        var name = Persons.of(noun, id);
         var keys = seals.keys();
+        var person = Persons.of(noun, id);
+        var name = keys.spent().currentKey(person);
         // A person may appear only in messages, and an entity that names no person has a key of its own.
-        var hasKey = keys.stored().has(name) || keys.isForgotten(name);
+        var hasKey = keys.stored().has(name) || keys.isForgotten(person);
         if (!hasKey && !model.personal().isPerson(noun)) {
             return Erasure.noPerson(model.personal(), noun);
         }
@@ -48,6 +50,17 @@ final class Forgetting {
         }
         var layout = model.personal().ofNoun(noun.name());
         var claims = layout == null ? List.<Store.Claim>of() : claims(noun, layout, id, stored);
+        if (!keys.isForgotten(name)) {
+            keys.settings().requireOwner().run();
+            keys.spent().mark(name, false);
+            for (var other : new RefusedSignups(store, noun, id).persons()) {
+                var key = keys.spent().currentKey(other);
+                if (keys.stored().has(key) && !keys.isForgotten(key)) {
+                    keys.spent().mark(key, true);
+                    keys.link(name, key);
+                }
+            }
+        }
         keys.forget(name);
         // If a crash leaves a claim behind here, it is released when another entity claims its value.
         claims.forEach(claim -> await(encrypting.release(claim)));

@@ -48,6 +48,8 @@ final class KeyCache implements AutoCloseable {
     private final boolean ofNode;
     private final @Nullable KeyMirror mirror;
     private final PersonalRegistry registry;
+    private final FileOwners fileOwners;
+    private final SpentKeys spent;
     private final Set<String> forgotten = ConcurrentHashMap.newKeySet();
 
     /** Keys that the registry lists as destroyed, and which this node has not checked yet. */
@@ -81,6 +83,8 @@ final class KeyCache implements AutoCloseable {
         this.settings = settings;
         this.clustered = clustered;
         this.ofNode = ofNode;
+        this.fileOwners = new FileOwners(journal);
+        this.spent = new SpentKeys(journal, this::isForgotten);
         this.registry = new PersonalRegistry(journal, this::onForgotten);
         renew();
     }
@@ -101,6 +105,14 @@ final class KeyCache implements AutoCloseable {
     @Nullable
     String nextForgotten() {
         return unreported.poll();
+    }
+
+    SpentKeys spent() {
+        return spent;
+    }
+
+    FileOwners fileOwners() {
+        return fileOwners;
     }
 
     PersonalRegistry registry() {

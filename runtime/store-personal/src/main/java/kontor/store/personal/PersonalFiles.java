@@ -7,14 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.GeneralSecurityException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
-import kontor.kernel.file.FileIds;
 import kontor.kernel.model.FileForm;
-import kontor.kernel.model.Json;
 import kontor.store.content.FileKeys;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +24,17 @@ final class PersonalFiles implements FileKeys {
         this.encryption = encryption;
     }
 
-    /** Links the files in a personal value to its keys. The supplier returns the ids that the value's record declares as files. */
-    static void link(KeyCache keys, Set<String> persons, JsonNode value, Supplier<Collection<String>> declared) {
-        var files = FileIds.mentioned(value);
-        if (!files.isEmpty()) {
-            files.retainAll(declared.get());
-            // A personal note may have a link to a file of the same record that is not personal.
-            var text = Json.text(value);
-            files.removeIf(id -> !text.contains('"' + id + '"'));
-            files.forEach(id -> persons.forEach(person -> keys.link(person, keyOf(id))));
+    /** Links a file to the keys of a personal value, unless it has another owner. */
+    static void link(KeyCache keys, Set<String> persons, String file) {
+        if (!persons.isEmpty()) {
+            keys.fileOwners().link(file, persons).forEach(person -> keys.link(person, keyOf(file)));
+        }
+    }
+
+    /** Links a file to the key of a message that does not say whose data it has. That key does not become its owner. */
+    static void linkToMessage(KeyCache keys, String message, String file) {
+        if (!keys.fileOwners().isOwned(file)) {
+            keys.link(message, keyOf(file));
         }
     }
 

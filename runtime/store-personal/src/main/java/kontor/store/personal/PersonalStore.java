@@ -377,7 +377,18 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
-        return inner.claim(digested(claim));
+        var rows = rowsOf(claim.noun());
+        var claimed = inner.claim(digested(claim));
+        if (rows == null || !rows.layout().covers(claim.field())) {
+            return claimed;
+        }
+        return claimed.thenCompose(holder ->
+                holder.filter(id -> !id.equals(claim.id())).isEmpty()
+                        ? CompletableFuture.completedStage(holder)
+                        : blocking(() -> {
+                            new RefusedSignups(inner, rows.noun(), holder.orElseThrow()).add(claim.id());
+                            return holder;
+                        }));
     }
 
     @Override
@@ -526,8 +537,25 @@ public final class PersonalStore extends ForwardingStore {
     public CompletionStage<Boolean> isForgotten(String person) {
         return encryption.seals() == null
                 ? CompletableFuture.completedStage(false)
-                : blocking(() -> new EntitySealer(seals(), model(), inner)
-                        .keysOf(List.of(person)).stream().anyMatch(encryption.keys()::isForgotten));
+                : blocking(() -> keysOf(person).stream().anyMatch(encryption.keys()::isForgotten));
+    }
+
+    private Set<String> keysOf(String person) {
+        return new EntitySealer(seals(), model(), inner).keysOf(List.of(person));
+    }
+
+    @Override
+    public CompletionStage<Boolean> reserveFile(String file, String person) {
+        return blocking(() -> {
+            var keys = keysOf(person);
+            return keys.isEmpty() || encryption.keys().fileOwners().reserve(file, keys);
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> releaseFile(String file, String person) {
+        return blocking(() -> keysOf(person))
+                .thenAcceptAsync(keys -> encryption.keys().fileOwners().release(file, keys), Blocking.THREADS);
     }
 
     @Override

@@ -13,6 +13,7 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.MediaType;
 import kontor.ingress.http.Reply;
 import kontor.ingress.routes.Downloads;
+import kontor.kernel.file.ApiUploads;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.file.ServedFiles;
@@ -41,7 +42,7 @@ final class ApiFiles {
                 call.query().joined().getOrDefault("name", ""),
                 Objects.requireNonNullElse(call.header(HeaderNames.CONTENT_TYPE), ""),
                 key == null ? null : Ids.hash(Call.sourceOf(ApiRoutes.SOURCE, caller.owner()), key),
-                null);
+                ApiUploads.uploader(caller.account()));
         var content = new SequenceInputStream(new ByteArrayInputStream(head), limited(call.stream(), head.length, max));
         return new RawBody(RawBody.Encoding.FILE, files.put(file, content).id());
     }
@@ -74,8 +75,8 @@ final class ApiFiles {
         var body = response.path("body").asText();
         return switch (response.path("headers").path(API.Response.BODY_HEADER).asText()) {
             case "file" -> {
-                var reply = Downloads.of(files, call, body);
-                yield new Reply(status, reply.headers(), reply.content());
+                var reply = status == 200 ? Downloads.of(files, call, body) : Downloads.whole(files, call, body);
+                yield status == 200 ? reply : new Reply(status, reply.headers(), reply.content());
             }
             case "bytes" ->
                 type != null && MediaType.parse(type).isJson()

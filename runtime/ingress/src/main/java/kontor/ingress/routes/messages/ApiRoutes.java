@@ -76,17 +76,42 @@ public final class ApiRoutes {
     }
 
     private Reply call(Call call) {
-        var caller = callers.authenticate(call, context.model().answering(ApiTokens.CALLED));
-        return callers.overLimit(call, caller).orElseGet(() -> answer(call, caller));
+        try {
+            var caller = callers.authenticate(call, context.model().answering(ApiTokens.CALLED));
+            return callers.overLimit(call, caller).orElseGet(() -> answer(call, message(call, caller)));
+        } catch (KontorException e) {
+            // Any other error at this point describes the caller's own request.
+            if (Code.statusOf(e.code()) > 500) {
+                return problem(e);
+            }
+            throw e;
+        }
     }
 
-    private Reply answer(Call call, ApiCallers.Caller caller) {
-        var admitted = context.submitter().submitAndWait(call, message(call, caller));
-        return switch (admitted.answer()) {
-            case Outcome.Done(var value) -> response(call, value);
-            case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
-            case null -> unanswered(admitted);
-        };
+    private Reply answer(Call call, Message message) {
+        try {
+            var admitted = context.submitter().submitAndWait(call, message);
+            return switch (admitted.answer()) {
+                case Outcome.Done(var value) -> response(call, value);
+                case Outcome.Refused(var code, var detail) -> problem(code, detail);
+                case null -> unanswered(admitted);
+            };
+        } catch (KontorException e) {
+            return problem(e);
+        }
+    }
+
+    // An internal error is logged, and its response has only the id of that entry.
+    private Reply problem(KontorException failure) {
+        return context.settings().customers().hidesErrors() && Code.statusOf(failure.code()) != 500
+                ? problem(failure.code(), "")
+                : Problems.of(failure);
+    }
+
+    private Reply problem(String code, String detail) {
+        return context.settings().customers().hidesErrors() && !Code.REFUSED_BY_RULE.is(code)
+                ? Problems.withoutDetail(code)
+                : Problems.of(code, detail);
     }
 
     // --- the request
@@ -207,16 +232,16 @@ public final class ApiRoutes {
         return value.replaceAll("\\p{Cntrl}", " ");
     }
 
-    private static Reply unanswered(Admitted admitted) {
+    private Reply unanswered(Admitted admitted) {
         for (var run : admitted.runs()) {
             if (run.state().ended() && run.error() != null) {
-                return Problems.of(
-                        Code.INTERNAL_ERROR,
+                return problem(
+                        Code.INTERNAL_ERROR.id(),
                         "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why");
             }
         }
-        return Problems.of(
-                Code.ANSWER_TOO_LATE,
+        return problem(
+                Code.ANSWER_TOO_LATE.id(),
                 "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
                         + " seconds; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
                         + SOURCE);
