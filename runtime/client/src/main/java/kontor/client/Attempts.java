@@ -57,7 +57,7 @@ final class Attempts {
      * A request.
      *
      * @param name its name in messages
-     * @param body null for a read
+     * @param body null for a GET
      * @param key the idempotency key, in ASCII; null for a read
      * @param waits whether the message's runs must be done
      */
@@ -151,10 +151,10 @@ final class Attempts {
             http.header("Authorization", "Bearer " + key);
         }
         if (request.body != null) {
-            http.header("Content-Type", "application/json")
-                    .header("Idempotency-Key", request.key)
-                    .header("Prefer", "wait=" + wait)
-                    .POST(HttpRequest.BodyPublishers.ofString(request.body));
+            http.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(request.body));
+        }
+        if (request.key != null) {
+            http.header("Idempotency-Key", request.key).header("Prefer", "wait=" + wait);
         }
         return http.build();
     }

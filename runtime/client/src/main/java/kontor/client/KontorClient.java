@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 public final class KontorClient implements AutoCloseable {
     private static final int LARGEST_PAGE = 1_000;
 
+    /** Proxies commonly refuse a request line of 8 KiB. */
+    private static final int LONGEST_ADDRESS = 6_000;
+
     private final Nodes nodes;
     private final boolean ownsHttp;
 
@@ -175,7 +178,7 @@ public final class KontorClient implements AutoCloseable {
     public <E> Optional<E> find(Noun<E> noun, String id) {
         // A query tells a missing entity from a missing noun or path, which are all 404.
         var byId = new Condition.Compare<E>("id", Condition.Operator.EQ, Objects.requireNonNull(id, "id"));
-        return rows(noun, query(new Where<>(List.of(byId))), 1).findFirst();
+        return rows(noun, new Where<>(List.of(byId)), "", 1).findFirst();
     }
 
     /** Like {@link #get}, with the entity's version and times. */
@@ -191,27 +194,46 @@ public final class KontorClient implements AutoCloseable {
     /** Returns the first matching entities in this order. */
     public <E> List<E> list(Noun<E> noun, Where<E> where, Sort<E> sort, int limit) {
         var order = "&sort=" + (sort.descending() ? "-" : "") + encoded(sort.field());
-        return rows(noun, query(where) + order, Math.clamp(limit, 1, LARGEST_PAGE))
+        return rows(noun, where, order, Math.clamp(limit, 1, LARGEST_PAGE))
                 .limit(limit)
                 .toList();
     }
 
     /** Returns all matching entities in the order of their ids. The stream reads a page when it reaches it. */
     public <E> Stream<E> stream(Noun<E> noun, Where<E> where) {
-        return rows(noun, query(where), LARGEST_PAGE);
+        return rows(noun, where, "", LARGEST_PAGE);
     }
 
     /** Counts the matching entities. */
     public <E> long count(Noun<E> noun, Where<E> where) {
-        return read(noun, "/count" + query(where)).path("count").asLong();
+        return query(noun, "/count", where, "").path("count").asLong();
     }
 
-    private static <E> String query(Where<E> where) {
-        return "?where=" + encoded(WireJson.text(WireJson.filter(new Condition.All<>(where.conditions()))));
+    /** Reads with a condition, which goes into the body if it is too long for an address. Each further parameter begins with an ampersand. */
+    private <E> JsonNode query(Noun<E> noun, String route, Where<E> where, String parameters) {
+        var condition = WireJson.text(WireJson.filter(new Condition.All<>(where.conditions())));
+        var address = route + "?where=" + encoded(condition) + parameters;
+        if (address.length() > LONGEST_ADDRESS) {
+            var path = "/db/" + encoded(noun.name()) + (route.isEmpty() ? "/query" : route)
+                    + parameters.replaceFirst("^&", "?");
+            try {
+                return new Attempts(
+                                nodes,
+                                new Request(
+                                        "a read of " + noun.name(), path, "{\"where\":" + condition + "}", null, false))
+                        .answer();
+            } catch (CallFailedException e) {
+                // A node before 0.3.0 has no such route.
+                if (!Code.METHOD_NOT_ALLOWED.is(e.code())) {
+                    throw e;
+                }
+            }
+        }
+        return read(noun, address);
     }
 
-    private <E> Stream<E> rows(Noun<E> noun, String query, int size) {
-        var first = query + "&limit=" + size;
+    private <E> Stream<E> rows(Noun<E> noun, Where<E> where, String order, int size) {
+        var first = order + "&limit=" + size;
         var pages = new Spliterators.AbstractSpliterator<JsonNode>(Long.MAX_VALUE, Spliterator.ORDERED) {
             private @Nullable String next = first;
 
@@ -220,7 +242,7 @@ public final class KontorClient implements AutoCloseable {
                 if (next == null) {
                     return false;
                 }
-                var page = read(noun, next);
+                var page = query(noun, "", where, next);
                 var cursor = page.path("cursor").textValue();
                 next = cursor == null ? null : first + "&cursor=" + encoded(cursor);
                 action.accept(page.path("items"));

@@ -34,14 +34,27 @@ function useKey() {
   return [key, () => (last.current = null)];
 }
 
-/** Puts this form's changes on top of somebody else's, and names the fields that both have changed. */
+/** Puts this form's changes on top of somebody else's, part by part. Where both differ, it keeps this form's and reports theirs. */
+function combine(base, mine, theirs, pointer, conflicts) {
+  if (same(base, mine)) return theirs;
+  if (same(base, theirs) || same(mine, theirs)) return mine;
+  if (![base, mine, theirs].every(isRecord)) {
+    conflicts.push([pointer, theirs ?? null]);
+    return mine;
+  }
+  const part = (name) => combine(base[name], mine[name], theirs[name], `${pointer}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`, conflicts);
+  return Object.fromEntries(Object.keys({ ...theirs, ...mine }).map((name) => [name, part(name)]).filter(([, one]) => one !== undefined));
+}
+
+/** Returns the form's value with somebody else's changes, and names the fields that both have changed. */
 function merge(base, value, now) {
-  const [mine, theirs] = [changed(base.state, value), changed(base.state, now.state)];
-  const both = mine.filter((name) => theirs.includes(name) && !same(value[name], now.state[name]));
+  const theirs = changed(base.state, now.state);
+  const both = [];
+  const merged = combine(base.state, value, now.state, "", both);
   const shown = (one) => (one === null ? "empty" : short(typeof one === "string" ? one : text(one), 200));
   return {
-    value: { ...now.state, ...only(value, mine) },
-    problems: both.map((name) => ({ pointer: `/${name}`, detail: `Meanwhile changed to: ${shown(now.state[name])}. Saving replaces that.` })),
+    value: merged,
+    problems: both.map(([pointer, other]) => ({ pointer, detail: `Meanwhile changed to: ${shown(other)}. Saving replaces that.` })),
     message: `Not saved: somebody else has changed ${theirs.join(", ") || "this entity"} meanwhile. The form has their changes and yours. Check it, and save again.`,
   };
 }

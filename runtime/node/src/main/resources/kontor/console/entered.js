@@ -70,10 +70,28 @@ export function day(typed) {
   return /^[1-9]\d{3}-/.test(typed) ? typed : new Unread(typed, "Enter the year with four digits.");
 }
 
-/** Reads the value of a datetime-local input as an instant in the browser's zone. */
-export function instant(typed) {
+const localOffset = (time) => -Math.round(new Date(time).getTimezoneOffset());
+
+/** The offset of a time in minutes, or null if it is that of the browser's zone or there is no time. */
+function foreignOffset(at) {
+  const [found, sign, hours = 0, minutes = 0] = /(?:Z|([+-])(\d\d):(\d\d))$/.exec(at ?? "") ?? [];
+  const offset = (sign === "-" ? -1 : 1) * (hours * 60 + Number(minutes));
+  return found && (!sign || offset !== localOffset(at)) ? offset : null;
+}
+
+function withOffset(time, offset) {
+  const clock = new Date(time + offset * 60000).toISOString().replace(/(\.000)?Z/, "");
+  const digits = new Date(Math.abs(offset) * 60000).toISOString().slice(11, 16);
+  return clock + (offset ? (offset < 0 ? "-" : "+") + digits : "Z");
+}
+
+/**
+ * Reads the value of a datetime-local input as an instant in the browser's zone. The offset decides the day of an
+ * OffsetDateTime, so the result has that of the time which it replaces, or else that of the browser.
+ */
+export function instant(typed, replaced = "Z") {
   if (day(typed) instanceof Unread) return day(typed);
-  const iso = (time) => new Date(time).toISOString().replace(".000", "");
+  const iso = (time) => withOffset(time, foreignOffset(replaced) ?? localOffset(time));
   const first = new Date(typed).getTime();
   const meanings = [0, 30, 60].map((minutes) => iso(first + minutes * 60000)).filter((one) => local(one).startsWith(typed.slice(0, 19)));
   if (meanings.length === 1) return meanings[0];

@@ -102,6 +102,7 @@ export function Input(props) {
 function Single({ schema, nullable, noun, value, onChange, label }) {
   // Decided once, because another element would lose the focus. An input would drop line breaks.
   const [long] = useState(typeof value === "string" && value.length > 60);
+  const [replaced] = useState(typeof value === "string" ? value : null);
   const entered = (read) => (e) => onChange(e.target.value === "" && nullable ? null : read(e.target.value));
   const choices = schema.enum?.map((one) => [one, one]) ?? (schema.type === "boolean" ? [[true, "yes"], [false, "no"]] : null);
   if (choices) {
@@ -113,7 +114,7 @@ function Single({ schema, nullable, noun, value, onChange, label }) {
   if (noun && !long && !value?.includes("\n")) return h(ReferenceField, { noun, value: value ?? "", onInput: entered(asIs), label });
   const typed = control(schema);
   if (typed) {
-    const onInput = (e) => onChange(e.target.value.trim() === "" ? null : typed.read(e.target.value));
+    const onInput = (e) => onChange(e.target.value.trim() === "" ? null : typed.read(e.target.value, replaced));
     // The node would give one of its meanings to input that has two.
     const ref = (input) => input?.setCustomValidity(value?.choices?.length ? value.problem : "");
     return label(h("input", { ...typed.attributes, ref, value: value === null || value === "" ? "" : typed.show(value), required: !nullable, onInput }));

@@ -89,6 +89,11 @@ final class ImportCommand extends NodeCommand {
     @Option(names = "--id", paramLabel = "COLUMN", description = "The column whose values are the ids.")
     private @Nullable String id;
 
+    @Option(
+            names = "--generate-ids",
+            description = "Derive the ids from the rows' values, for a file without a unique column.")
+    private boolean generateIds;
+
     @Option(names = "--map", paramLabel = "COLUMN=FIELD", description = "Map a column to a field with another name.")
     private List<String> map = new ArrayList<>();
 
@@ -205,7 +210,8 @@ final class ImportCommand extends NodeCommand {
                 skipUnknown,
                 id,
                 sheet,
-                allRows);
+                allRows,
+                generateIds);
     }
 
     // --- uploading

@@ -39,7 +39,7 @@ final class ColumnMapper {
      *
      * @param taken the columns that map to a field
      * @param left the names of the other columns
-     * @param id the id column
+     * @param id the id column; with generated ids, the column in which a total would have its label
      */
     record Mapping(List<ImportColumn> taken, List<String> left, ImportColumn id) {}
 
@@ -81,6 +81,9 @@ final class ColumnMapper {
         }
         refuse(unknown);
         refuseRepeated(taken);
+        if (options.generateIds()) {
+            return new Mapping(taken, left, labels(taken));
+        }
         int id = id(header, taken);
         // With --id, a column that is named like the field gives way.
         taken.stream()
@@ -88,6 +91,21 @@ final class ColumnMapper {
                 .forEach(one -> left.add(one.name()));
         taken.removeIf(one -> one.field().name().equals("id") && one.index() != id);
         return new Mapping(taken, left, ImportColumn.of(id, header.get(id), ID, options));
+    }
+
+    private ImportColumn labels(List<ImportColumn> taken) {
+        for (var column : taken) {
+            if (column.field().name().equals("id")) {
+                throw new Unclear("--generate-ids is given, but the column " + Cells.quoted(column.name())
+                        + " has ids; leave the option out, or add --skip " + Cells.quoted(column.name()));
+            }
+        }
+        var column = taken.stream()
+                .filter(one -> one.field().shape() instanceof Shape.Text)
+                .findFirst()
+                .or(() -> taken.stream().findFirst())
+                .orElseThrow(() -> new Unclear("no column is a field of " + fields.noun() + "; name one with --map"));
+        return ImportColumn.of(column.index(), column.name(), ID, options);
     }
 
     /** Describes the options that name a column which the file does not have. */
@@ -178,7 +196,7 @@ final class ColumnMapper {
 
     private int id(List<String> header, List<ImportColumn> taken) {
         for (int i = 0; i < header.size(); i++) {
-            if (options.id() != null && (options.id().equals(header.get(i)))) {
+            if (options.id() != null && options.id().equals(header.get(i))) {
                 return i;
             }
         }
@@ -197,7 +215,8 @@ final class ColumnMapper {
                 .findFirst()
                 .orElseThrow(() -> new Unclear("no column is the id of the " + fields.noun()
                         + ", which identifies a row when it is imported again; name a column with unique values: --id "
-                        + Cells.quoted(header.getFirst()) + ". The columns are " + SimpleParser.listed(header)))
+                        + Cells.quoted(header.getFirst()) + ", or pass --generate-ids. The columns are "
+                        + SimpleParser.listed(header)))
                 .index();
     }
 }

@@ -40,20 +40,25 @@ public final class ImportFile {
     private final UniqueCells uniqueCells;
     private final List<Note> notes = new ArrayList<>();
     private final List<Note> rowNotes = new ArrayList<>();
+    private final boolean generatesIds;
+    private final KeptSpaces spaces;
     private long rows;
     private long leftOut;
     private long noted;
 
-    private ImportFile(Path file, Table table, ColumnMapper.Mapping columns, NounFields fields, boolean allRows) {
+    private ImportFile(Path file, Table table, ColumnMapper.Mapping columns, NounFields fields, ImportOptions options) {
         this.file = file;
         this.table = table;
         this.columns = columns;
+        this.generatesIds = options.generateIds();
+        this.spaces = new KeptSpaces(table, generatesIds ? null : columns.id());
         this.numbers = new NumberParser[table.header().size()];
         for (var column : columns.taken()) {
             numbers[column.index()] = column.parser() instanceof NumberParser parser ? parser : null;
         }
-        this.nonData =
-                table.isGrid() && !allRows ? new NonData(table, columns.id().index(), this::number) : null;
+        this.nonData = table.isGrid() && !options.allRows()
+                ? new NonData(table, columns.id().index(), this::number)
+                : null;
         this.uniqueCells = new UniqueCells(
                 table,
                 columns.taken().stream()
@@ -115,7 +120,7 @@ public final class ImportFile {
         if (!idle.isEmpty() && table.isGrid()) {
             throw new Unclear(idle.getFirst());
         }
-        var opened = new ImportFile(file, table, columns.of(table.header()), fields, options.allRows());
+        var opened = new ImportFile(file, table, columns.of(table.header()), fields, options);
         // The columns of JSON are only the members that happen to occur.
         idle.forEach(text -> opened.notes.add(new Note(Note.Kind.COLUMNS, null, text)));
         opened.survey(questions);
@@ -160,9 +165,13 @@ public final class ImportFile {
             }
             // The cells of a flawed row are in the wrong columns, or incomplete.
             if (row.flaw() == null) {
-                ids.see(id(row));
-                columns.id().inspect(row.cell(columns.id().index()), table.isText(), row.line());
+                if (!generatesIds) {
+                    ids.see(id(row));
+                    columns.id().inspect(row.cell(columns.id().index()), table.isText(), row.line());
+                    spaces.inspect(row, columns.id());
+                }
                 for (var column : columns.taken()) {
+                    spaces.inspect(row, column);
                     column.inspect(row.cell(column.index()), table.isText(), row.line());
                 }
             }
@@ -185,7 +194,7 @@ public final class ImportFile {
     private String id(Table.Row row) {
         var cell = row.cell(columns.id().index());
         var text = cell.isNumber() ? Json.text(cell) : cell.asText("");
-        return table.isText() ? Cells.plain(text) : text;
+        return table.isText() ? Cells.plain(text) : table.isGrid() ? Cells.trimmed(text) : text;
     }
 
     private @Nullable BigDecimal number(int column, JsonNode cell) {
@@ -217,6 +226,7 @@ public final class ImportFile {
     /** Passes every row to the consumer, except those that are certainly not data. */
     public void each(Consumer<Item> consumer) throws IOException {
         var judge = nonData == null ? null : nonData.pass();
+        var generated = generatesIds ? new GeneratedIds() : null;
         rowNotes.clear();
         leftOut = 0;
         noted = 0;
@@ -230,7 +240,7 @@ public final class ImportFile {
             var flaw = row.flaw() == null && verdict.isDoubt()
                     ? "it " + verdict.text + "; if it is data, say --all-rows"
                     : row.flaw();
-            var item = flaw == null ? item(row) : new Item(row, null, flaw);
+            var item = flaw == null ? item(row, generated) : new Item(row, null, flaw);
             if (verdict.isNoted() && item.reason() == null) {
                 note(row, verdict.text);
             }
@@ -249,9 +259,16 @@ public final class ImportFile {
         }
     }
 
-    private Item item(Table.Row row) {
+    private Item item(Table.Row row, @Nullable GeneratedIds generated) {
         if (row.cells().stream().skip(table.header().size()).anyMatch(cell -> !cell.isNull())) {
             return new Item(row, null, "it has more cells than the header");
+        }
+        if (generated != null) {
+            var item = withFields(row, Json.object(), new LinkedHashSet<>());
+            if (item.entity() != null) {
+                item.entity().put("id", generated.next(item.entity()));
+            }
+            return item;
         }
         var id = id(row);
         var idCell = row.cell(columns.id().index());
@@ -268,6 +285,10 @@ public final class ImportFile {
                     null,
                     "the id " + Cells.quoted(id) + " is in " + table.place(before) + " already; keep one of the two");
         }
+        return withFields(row, entity, problems);
+    }
+
+    private Item withFields(Table.Row row, ObjectNode entity, Set<String> problems) {
         for (var column : columns.taken()) {
             if (!column.field().name().equals("id")) {
                 read(row, column, problems, value -> put(entity, column, value));
@@ -309,9 +330,14 @@ public final class ImportFile {
         return leftOut;
     }
 
+    /** Whether a row may get the id of an equal row that an earlier import has taken from the same source. */
+    public boolean mayRepeatIds() {
+        return generatesIds && table.header().contains(RefusedRows.REASON);
+    }
+
     /** Returns false if the file certainly has no row with this id. */
     public boolean mayHave(String id) {
-        return ids.mayHave(id);
+        return !generatesIds && ids.mayHave(id);
     }
 
     /** Returns everything that was guessed or dropped. It is complete after {@link #each}. */
@@ -329,6 +355,7 @@ public final class ImportFile {
                             + (left.size() == 1 ? " (a column)" : " (columns)")));
         }
         all.addAll(columns.id().notes());
+        all.addAll(spaces.notes());
         columns.taken().stream()
                 .flatMap(column -> column.notes().stream())
                 .forEach(note -> all.add(new Note(note.kind(), note.column(), table.withPlaces(note.text()))));

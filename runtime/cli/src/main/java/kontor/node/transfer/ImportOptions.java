@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the id column
  * @param sheet the sheet of a workbook
  * @param allRows whether rows that look like totals or remarks are data
+ * @param generateIds whether the ids are derived from the rows' values
  */
 public record ImportOptions(
         @Nullable Charset encoding,
@@ -37,7 +38,8 @@ public record ImportOptions(
         boolean skipUnknown,
         @Nullable String id,
         @Nullable String sheet,
-        boolean allRows) {
+        boolean allRows,
+        boolean generateIds) {
     /** No options: everything is detected. */
     public static final ImportOptions NONE =
             new ImportOptions(null, null, null, null, null, null, null, Map.of(), Set.of(), false, null);
@@ -47,12 +49,47 @@ public record ImportOptions(
             throw new Unclear(
                     "--dates is '" + dates + "'; expected day, month and year in their order, such as d/M/yyyy");
         }
+        if (generateIds && id != null) {
+            throw new Unclear("--id and --generate-ids are both given; give one of the two");
+        }
         if (decimal != null && decimal != '.' && decimal != ',') {
             throw new Unclear("--decimal is '" + decimal + "'; expected . or ,");
         }
         if (firstYear != null && (firstYear < 1000 || firstYear > 9900)) {
             throw new Unclear("--years-from is " + firstYear + "; expected a year of four digits, such as 1930");
         }
+    }
+
+    /** Options that take the ids from a column. */
+    public ImportOptions(
+            @Nullable Charset encoding,
+            @Nullable Character separator,
+            @Nullable Character decimal,
+            @Nullable String dates,
+            @Nullable Integer firstYear,
+            @Nullable ZoneId zone,
+            @Nullable Character lists,
+            Map<String, String> fields,
+            Set<String> skipped,
+            boolean skipUnknown,
+            @Nullable String id,
+            @Nullable String sheet,
+            boolean allRows) {
+        this(
+                encoding,
+                separator,
+                decimal,
+                dates,
+                firstYear,
+                zone,
+                lists,
+                fields,
+                skipped,
+                skipUnknown,
+                id,
+                sheet,
+                allRows,
+                false);
     }
 
     /** Options that leave out totals and remarks. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -38,13 +37,13 @@ final class ListParser implements CellParser {
         if (json(cell) != null) {
             return;
         }
-        for (int i = 0; i < cell.length(); i++) {
-            if (SEPARATORS.indexOf(cell.charAt(i)) >= 0 && found.add(cell.charAt(i))) {
+        for (char used : ListCell.of(cell, SEPARATORS).separators()) {
+            if (found.add(used)) {
                 example = new Sighting(cell, line);
             }
         }
         var between = separator == null ? numbers ? ";|\n" : SEPARATORS : separator.toString();
-        parts(cell, between).forEach(part -> element.inspect(part, line));
+        ListCell.of(cell, between).elements().forEach(part -> element.inspect(part, line));
     }
 
     @Override
@@ -67,18 +66,6 @@ final class ListParser implements CellParser {
         return separator == '\n' ? "a new line" : "'" + separator + "'";
     }
 
-    /** Splits at any of these characters and drops empty parts. */
-    private static List<String> parts(String cell, String separators) {
-        var parts = new ArrayList<String>();
-        for (var part : cell.split("[" + Pattern.quote(separators) + "]", -1)) {
-            var text = Cells.trimmed(part);
-            if (!text.isEmpty()) {
-                parts.add(text);
-            }
-        }
-        return parts;
-    }
-
     @Override
     public JsonNode parse(String cell) {
         var json = json(cell);
@@ -86,7 +73,8 @@ final class ListParser implements CellParser {
             return json;
         }
         var list = Json.list();
-        (separator == null ? List.of(cell) : parts(cell, separator.toString()))
+        ListCell.of(cell, separator == null ? "" : separator.toString())
+                .elements()
                 .forEach(part -> list.add(element.parse(part)));
         return list;
     }

@@ -35,6 +35,8 @@ final class NonData {
     private final Map<IdForm, Integer> forms = new HashMap<>();
     private long rows;
     private long lastWideLine;
+    private long lastWideLineWithId;
+    private long lastLineWithoutId;
 
     /** The judgement of a row. */
     enum Verdict {
@@ -79,9 +81,13 @@ final class NonData {
         if (count(row) > 1) {
             rows++;
             lastWideLine = row.line();
+            lastWideLineWithId = has(row, idColumn) ? row.line() : lastWideLineWithId;
             for (int i = 0; i < filled.length; i++) {
                 filled[i] += has(row, i) ? 1 : 0;
             }
+        }
+        if (count(row) > 0 && !has(row, idColumn)) {
+            lastLineWithoutId = row.line();
         }
         if (has(row, idColumn) && hasWords(row)) {
             forms.merge(IdForm.of(id(row)), 1, Integer::sum);
@@ -264,7 +270,9 @@ final class NonData {
                 return ruled || (below && totalled) ? Verdict.FOOTER : Verdict.DATA;
             }
             if (!isOdd(row)) {
-                return Verdict.DATA;
+                // A word under a table whose ids are words may head the remarks that follow in other columns.
+                var heads = !IdForm.of(id).isCode && row.line() > lastWideLineWithId && row.line() < lastLineWithoutId;
+                return heads && row.flaw() == null ? Verdict.MAYBE_REMARK : Verdict.DATA;
             }
             var prose = id.indexOf(' ') > 0 || id.endsWith(":") || !Character.isLetter(id.charAt(0));
             if (below && (totalled || (prose && formsAbove.stream().noneMatch(IdForm::spaced)))) {

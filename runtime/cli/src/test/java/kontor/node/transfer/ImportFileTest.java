@@ -223,4 +223,33 @@ class ImportFileTest {
         assertThat(RefusedRows.beside(folder.resolve("patients.refused.csv")))
                 .isEqualTo(folder.resolve("patients.refused-2.csv"));
     }
+
+    private List<String> generatedIds(String text) throws IOException {
+        var options = new ImportOptions(
+                null, null, null, null, null, null, null, Map.of(), Set.of(), false, null, null, false, true);
+        return items("a.csv", text, options).stream()
+                .map(item -> item.entity().path("id").asText())
+                .toList();
+    }
+
+    @Test
+    void generatedIdsFollowTheValuesAndEqualRowsStayApart() throws IOException {
+        var ids = generatedIds("lastName,weight\nAda,60\nBob,70.5\nAda,60\n");
+
+        assertThat(ids).hasSize(3).doesNotHaveDuplicates();
+        assertThat(generatedIds("Weight;Last name;born\n70,50;Bob;\n81;Eve;\n60;Ada;\n60,0;Ada;\n"))
+                .hasSize(4)
+                .containsAll(ids);
+        assertThatThrownBy(() -> generatedIds("id,lastName\n1,Ada\n")).hasMessageContaining("--skip 'id'");
+    }
+
+    @Test
+    void theHeadingOfRemarksUnderATableOfNamesIsNoRow() throws IOException {
+        var text =
+                "id,lastName,born,weight\nNorth yard,A,2026-03-04,80\nDepot,B,2026-03-05,95\nMill,C,2026-03-06,41\nRemarks,,,\n,no tax,,\n,,as of,March\n";
+
+        assertThat(items("a.csv", text, ImportOptions.NONE))
+                .filteredOn(item -> item.reason() == null)
+                .hasSize(3);
+    }
 }

@@ -47,15 +47,22 @@ public final class Preconditions {
 
     /** Returns the reply, or 304 without a body if it is to a read and the caller already has this version. */
     public static Reply conditionalGet(Call call, Reply reply) {
+        var tag = reply.status() == 200 && call.headers().contains(HeaderNames.IF_NONE_MATCH)
+                ? reply.header(HeaderNames.ETAG)
+                : null;
+        return tag != null && hasAlready(call, tag) ? reply.withoutContent(304) : reply;
+    }
+
+    /** Whether a call reads something of which it has the version with this tag. */
+    public static boolean hasAlready(Call call, String tag) {
         var given = call.header(HeaderNames.IF_NONE_MATCH);
-        var tag = given == null ? null : reply.header(HeaderNames.ETAG);
-        var reads = call.method().equals("GET") || call.method().equals("HEAD");
-        if (!reads || reply.status() != 200 || given == null || tag == null) {
-            return reply;
+        if (given == null || !(call.method().equals("GET") || call.method().equals("HEAD"))) {
+            return false;
         }
         // A compressing proxy turns the ETag into a weak one, which still means the same version.
-        var tags = Stream.of(given.split(",", -1)).map(one -> one.strip().replaceFirst("^W/", ""));
-        return tags.anyMatch(one -> one.equals(ANY) || one.equals(tag)) ? reply.withoutContent(304) : reply;
+        return Stream.of(given.split(",", -1))
+                .map(one -> one.strip().replaceFirst("^W/", ""))
+                .anyMatch(one -> one.equals(ANY) || one.equals(tag));
     }
 
     public static KontorException failed(String detail) {

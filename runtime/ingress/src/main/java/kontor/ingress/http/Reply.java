@@ -78,7 +78,8 @@ public record Reply(int status, List<Field> headers, Content content) {
     /** Returns a copy with another status, and without the body and its content type. */
     Reply withoutContent(int other) {
         var kept = headers.stream()
-                .filter(field -> !field.name().equals(HeaderNames.CONTENT_TYPE))
+                .filter(field -> !field.name().equals(HeaderNames.CONTENT_TYPE)
+                        && !field.name().equals(HeaderNames.CONTENT_LENGTH))
                 .toList();
         return new Reply(other, kept, empty(other).content());
     }

@@ -1,7 +1,10 @@
 package kontor.ingress.http;
 
+import io.helidon.http.HeaderNames;
 import java.util.List;
 import java.util.Set;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,12 +58,25 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
 
     /** Refuses a query parameter that this route does not declare. */
     public void checkQuery(Call call) {
-        if (call.hasQuery() && !ANY_QUERY.contains(call.path().getFirst())) {
+        // Mail services add parameters to the links in a mail.
+        if (call.hasQuery() && !ANY_QUERY.contains(call.path().getFirst()) && !pattern.endsWith("/signed/{token}")) {
             call.query()
                     .refuseUnknown(doc.parameters().stream()
                             .filter(Parameter::isQuery)
                             .map(Parameter::nameOf)
                             .toList());
+        }
+    }
+
+    /** Refuses a compressed body, unless it is a webhook's. It would be taken for the content. */
+    public void checkEncoding(Call call) {
+        var encoding = call.header(HeaderNames.CONTENT_ENCODING);
+        if (encoding != null
+                && !encoding.strip().equalsIgnoreCase("identity")
+                && !call.path().getFirst().equals("webhooks")) {
+            throw new KontorException(
+                    Code.MALFORMED_REQUEST,
+                    "the request has a Content-Encoding, which only a webhook may have; send the body uncompressed");
         }
     }
 

@@ -237,6 +237,7 @@ public final class RequestHandler implements Filter {
         try {
             route.authorize(call);
             route.checkQuery(call);
+            route.checkEncoding(call);
             return Preconditions.conditionalGet(call, route.handler().handle(call));
         } catch (Exception e) {
             return problem(e, call);

@@ -39,6 +39,7 @@ public final class WebServers {
                         settings.limits().headerBytes(), watchdog, ConnectionSelector.Timeouts.DEFAULT))
                 .maxTcpConnections(settings.limits().connections())
                 .connectionOptions(SocketOptions.builder().tcpNoDelay(true).build())
+                .contentEncoding(new UndecodedBodies())
                 .directHandlers(direct.build())
                 .errorHandling(ErrorHandling.builder().includeEntity(true).build())
                 .addRouting(HttpRouting.builder().addFilter(handler))

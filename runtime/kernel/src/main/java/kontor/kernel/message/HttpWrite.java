@@ -89,7 +89,12 @@ public final class HttpWrite {
         if (!fit.fits()) {
             throw Refusal.misfit(Code.BODY_MISFIT, noun.name(), fit.problems());
         }
-        return message(noun, id, Json.object().put("op", "create").<ObjectNode>set("entity", fit.value()), asked);
+        return createChecked(noun, id, fit.value(), asked);
+    }
+
+    /** Returns the message that creates an entity with a state that the caller has checked. Internal. */
+    public static Message createChecked(NounModel noun, String id, JsonNode state, Asked asked) {
+        return message(noun, id, Json.object().put("op", "create").<ObjectNode>set("entity", state), asked);
     }
 
     /** Returns the message that changes some fields. Refused (KON-1422) if they do not fit. */

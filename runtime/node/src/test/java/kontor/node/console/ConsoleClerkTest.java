@@ -193,6 +193,28 @@ class ConsoleClerkTest {
     }
 
     @Test
+    void aTimeKeepsItsOffsetAndTwoPeopleMayChangeTwoPartsOfOneRecord() {
+        var rental = rentals.rental(
+                rentals.renter("Ada"),
+                "'price':1,'due':'2026-12-31T18:00:00-08:00','deposit':{'amount':5,'currency':'CHF'}");
+        try (var window = open(clerk, 1280)) {
+            var page = window.go("db/Rental/" + rental);
+            button(page, "Edit").click();
+            field(page, "due").fill("2027-01-01T04:00");
+            field(page, "amount").fill("7");
+            rentals.root().send("PATCH", "/db/Rental/" + rental, "{'deposit':{'amount':5,'currency':'EUR'}}");
+            button(page, "Save").click();
+
+            assertThat(page.getByRole(AriaRole.ALERT)).containsText("somebody else has changed deposit");
+            assertThat(page.locator("form .problem")).hasCount(0);
+            save(page);
+        }
+        assertThat(stored(rental))
+                .contains("{\"amount\":7,\"currency\":\"EUR\"}")
+                .containsPattern("2026-12-31T19:00(:00)?-08:00");
+    }
+
+    @Test
     void aLostAnswerCreatesNoSecondEntityAndATakenValueIsRefusedAtItsField() {
         var name = fresh("Lost");
         rentals.create("Renter", "'name':'Ada','licence':'" + name + "'");

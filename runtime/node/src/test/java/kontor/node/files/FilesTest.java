@@ -19,12 +19,14 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -396,5 +398,39 @@ final class FilesTest {
                 Businesses.load(List.of(jar)).code().model().noun("File"));
         assertThat(noun.fields().getLast().shape().word()).isEqualTo("list of StoredFile");
         assertThat(noun.fields()).noneMatch(FileForm::isIn);
+    }
+
+    private static Visitor.Answer part(String path, String... headers) {
+        return new Visitor(node.url(), "").send("GET", path, BodyPublishers.noBody(), headers);
+    }
+
+    @Test
+    void anyRangeOfALinkHasThoseBytesWhateverAMailServiceAddsToTheLink() {
+        var film = Studio.photo(300_000, 9);
+        var link = root.json("POST", "/files/" + root.upload("film.jpg", JPEG, film) + "/links", "")
+                        .at("/url") + "?utm_source=mail";
+        var random = new Random(49);
+        for (int round = 0; round < 20; round++) {
+            int first = random.nextInt(film.length);
+            int last = first + random.nextInt(film.length);
+            var got = part(link, "Range", "bytes=" + first + "-" + (round % 4 == 0 ? "" : last));
+            int end = round % 4 == 0 ? film.length : Math.min(last + 1, film.length);
+
+            assertThat(got.status() + " " + got.header("Content-Range"))
+                    .isEqualTo("206 bytes " + first + "-" + (end - 1) + "/300000");
+            assertThat(got.bytes()).isEqualTo(Arrays.copyOfRange(film, first, end));
+        }
+        var tag = part(link).header("ETag");
+        assertThat(part(link, "Range", "bytes=-5", "If-Range", tag).bytes())
+                .isEqualTo(Arrays.copyOfRange(film, 299_995, 300_000));
+        assertThat(part(link, "Range", "bytes=-5", "If-Range", "\"other\"").bytes())
+                .isEqualTo(film);
+        assertThat(part(link, "If-None-Match", tag).status()).isEqualTo(304);
+        assertThat(Stream.of("300000-", "-0", "99999999999999999999-")
+                        .map(range -> part(link, "Range", "bytes=" + range).refusal()))
+                .containsOnly("416 KON-1416");
+        assertThat(Stream.of("bytes=5-2", "bytes=0-1,4-5", "lines=1-2", "bytes=-")
+                        .map(range -> part(link, "Range", range).status()))
+                .containsOnly(200);
     }
 }

@@ -17,6 +17,7 @@ import java.time.ZonedDateTime;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kontor.client.CallFailedException;
@@ -34,6 +35,7 @@ import kontor.sdk.Ref;
 import kontor.sdk.StoredFile;
 import kontor.sdk.builtin.Task;
 import kontor.sdk.words.Command;
+import kontor.sdk.words.Sort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -209,5 +211,24 @@ class JavaClientTest {
         } finally {
             echo.stop(0);
         }
+    }
+
+    @Test
+    void aConditionWithTenThousandIdsIsListedSortedAndCounted() {
+        var ids = IntStream.range(0, 10_000)
+                .mapToObj(i -> new UUID(49, i).toString())
+                .toList();
+        for (int i = 0; i < 3; i++) {
+            root.post(
+                    "/db/Account",
+                    "{'id':'%s','customer':'many','status':'active','credits':%d}".formatted(ids.get(i * 4_000), i));
+        }
+        var among = where($.Account.id.in(ids));
+
+        assertThat(client.count($.Account, among)).isEqualTo(3);
+        assertThat(client.stream($.Account, among)).hasSize(3);
+        assertThat(client.list($.Account, among, new Sort<>("credits", true), 2))
+                .extracting(Account::id)
+                .containsExactly(ids.get(8_000), ids.get(4_000));
     }
 }

@@ -27,6 +27,7 @@ import kontor.kernel.model.Json;
 import kontor.node.TestNode;
 import kontor.node.http.Client.Answer;
 import kontor.sdk.Business;
+import kontor.sdk.RawBody;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API;
@@ -334,5 +335,39 @@ class WebhooksInTest {
                 .when($.Webhook.received, Webhook.Received.of("other", "evt_2", "invoice.paid", body))
                 .then(world -> assertThat(world.runs("Listener.paid")).hasSize(1))
                 .thenNothingFails();
+    }
+
+    private static Answer postPacked(String id, byte[] body, String encoding, byte[] packed) throws Exception {
+        var signature = "sha256=" + HexFormat.of().formatHex(mac("", body));
+        return postBytes(
+                "/webhooks/github",
+                packed,
+                "Content-Encoding",
+                encoding,
+                "X-GitHub-Delivery",
+                id,
+                "X-Hub-Signature-256",
+                signature);
+    }
+
+    private static byte[] gzipped(byte[] bytes) {
+        return Base64.getDecoder().decode(RawBody.compressed(bytes).content());
+    }
+
+    @Test
+    void aCompressedWebhookIsUnpackedWithinTheLimitAndNoOtherRouteTakesOne() throws Exception {
+        var body = "{\"packed\":true}".getBytes(UTF_8);
+        var huge = new byte[26 * 1024 * 1024];
+
+        assertThat(postPacked("z-1", body, "gzip", gzipped(body)).status()).isEqualTo(202);
+        assertThat(noted("github", "z-1").path("bytes").asInt()).isEqualTo(Arrays.hashCode(body));
+        assertThat(postPacked("z-2", huge, "gzip", gzipped(huge)).at("/code")).isEqualTo("KON-1413");
+        assertThat(postPacked("z-3", body, "gzip", Arrays.copyOf(gzipped(body), 15))
+                        .at("/code"))
+                .isEqualTo("KON-1400");
+        assertThat(postPacked("z-4", body, "br", body).at("/code")).isEqualTo("KON-1415");
+        assertThat(postBytes("/files", gzipped(body), "Content-Encoding", "gzip", "Authorization", "Bearer " + KEY)
+                        .at("/code"))
+                .isEqualTo("KON-1400");
     }
 }

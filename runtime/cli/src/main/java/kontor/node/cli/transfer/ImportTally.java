@@ -33,6 +33,7 @@ public final class ImportTally {
     private final long[] counts = new long[OUTCOMES.size()];
     private final Map<String, Long> rules = new TreeMap<>();
     private boolean rulesUntold;
+    private long erased;
 
     /** Creates a tally. Refused rows are not written if {@code refusals} is null. */
     public ImportTally(ImportFile input, @Nullable RefusedRows refusals, PrintWriter err) {
@@ -45,6 +46,7 @@ public final class ImportTally {
     public void add(Item item, JsonNode outcome) {
         int which = OUTCOMES.indexOf(outcome.path("outcome").asText());
         counts[which]++;
+        erased += outcome.path("erased").asBoolean() ? 1 : 0;
         outcome.path("rules").forEach(rule -> rules.merge(rule.asText(), 1L, Long::sum));
         rulesUntold |= which < OUTCOMES.indexOf("unchanged") && !outcome.has("rules");
         if (which == OUTCOMES.size() - 1) {
@@ -124,6 +126,14 @@ public final class ImportTally {
         }
         var file = refusals == null ? null : refusals.file();
         return Text.count(rows(), "row") + ": " + String.join(", ", parts)
+                + (erased == 0
+                        ? ""
+                        : "\nrows without any personal value, which are taken as erased persons and start no rules: "
+                                + Text.number(erased))
+                + (input.mayRepeatIds() && counts[OUTCOMES.indexOf("unchanged")] > 0
+                        ? "\nthe unchanged rows equal rows that are already imported, and were not added; if they are separate"
+                                + " entities, correct them in the original file, and import that again"
+                        : "")
                 + (file == null ? "" : "\nrefused rows, with the reasons: " + file);
     }
 
@@ -148,7 +158,7 @@ public final class ImportTally {
             json.put(OUTCOMES.get(i), counts[i]);
         }
         var file = refusals == null ? null : refusals.file();
-        json.put("leftOut", input.leftOut()).set("refusals", firstRefusals);
+        json.put("erased", erased).put("leftOut", input.leftOut()).set("refusals", firstRefusals);
         return json.put("refusedFile", file == null ? null : file.toString());
     }
 }

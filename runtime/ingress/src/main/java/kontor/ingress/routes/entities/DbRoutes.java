@@ -2,6 +2,7 @@ package kontor.ingress.routes.entities;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import kontor.ingress.routes.BuiltIns;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.Refusal;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.VerbModel;
@@ -50,7 +52,17 @@ public final class DbRoutes {
     }
 
     public List<Route> routes() {
+        var longRows = new Route.Doc(
+                "Rows that match a condition which is too long for an address",
+                List.of("sort", "limit", "cursor"),
+                Condition.class,
+                200,
+                Rows.class);
+        var longCount = new Route.Doc(
+                "The number of rows that match such a condition", List.of(), Condition.class, 200, Count.class);
         return List.of(
+                Route.of("POST", "/db/{noun}/query", longRows, this::rows).needs(RequiredAccess.noun(READ)),
+                Route.of("POST", "/db/{noun}/count", longCount, this::count).needs(RequiredAccess.noun(READ)),
                 Route.get("/db", "The nouns with their fields", Nouns.class, this::nouns)
                         .needs(RequiredAccess.READ_SOME_NOUN),
                 Route.get("/db/{noun}", "Rows that match", Rows.class, this::rows, "where", "sort", "limit", "cursor")
@@ -109,7 +121,7 @@ public final class DbRoutes {
         var sorts = Filters.sorts(query.text("sort"), noun);
         var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
         var page = Futures.await(context.store()
-                .rows(noun.name(), where(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
+                .rows(noun.name(), condition(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
         var rows = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
         return Reply.json(200, new Rows(rows.toList(), cursors.shorten(page)));
     }
@@ -124,8 +136,25 @@ public final class DbRoutes {
 
     private Reply count(Call call) {
         var noun = context.noun(call.variable("noun"));
-        long count = Futures.await(context.store().count(noun.name(), where(call, noun)));
+        long count = Futures.await(context.store().count(noun.name(), condition(call, noun)));
         return Reply.json(200, new Count(count));
+    }
+
+    @Schema(name = "Condition", required = true)
+    record Condition(JsonNode where) {}
+
+    private Filter condition(Call call, NounModel noun) {
+        if (!call.method().equals("POST")) {
+            return where(call, noun);
+        }
+        var body = call.json(context.settings().limits().batchBytes());
+        if (!body.has("where") || body.size() > 1) {
+            throw Refusal.at(
+                    Code.BODY_MISFIT,
+                    "",
+                    "expected only a condition, as {\"where\":{\"status\":\"trial\"}}; sort, limit and cursor are parameters");
+        }
+        return Filters.parse(body.get("where"), noun);
     }
 
     /** Parses the parameter {@code where}; without it, every row matches. */

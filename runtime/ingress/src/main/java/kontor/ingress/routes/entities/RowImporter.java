@@ -1,16 +1,20 @@
 package kontor.ingress.routes.entities;
 
+import static kontor.kernel.access.Permission.Operation.ADMINISTER;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
+import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
@@ -22,6 +26,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.shard.WriteForecast;
+import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +65,7 @@ final class RowImporter {
             String name, @Nullable String by, @Nullable String traceparent, boolean noRules, FileRights files) {}
 
     /** An entity, and what a row would write to it. */
-    record Compared(EntityState now, ObjectNode wanted) {}
+    record Compared(EntityState now, ObjectNode wanted, boolean isErased) {}
 
     /**
      * A first look at a row.
@@ -87,7 +92,21 @@ final class RowImporter {
     }
 
     private Compared compare(EntityState now, ObjectNode row) {
-        return new Compared(now, RowMerge.of(noun, now, row));
+        var erased = ErasedRows.state(context, noun, row);
+        if (erased == null) {
+            return new Compared(now, RowMerge.of(noun, now, row), false);
+        }
+        if (!now.exists()) {
+            // The rules expect the values, so none may start.
+            source.files.call().require(Permission.noun(ADMINISTER, noun.name()));
+            return new Compared(now, erased, true);
+        }
+        var rest = row.deepCopy();
+        var layout = Objects.requireNonNull(context.model().personal().ofNoun(noun.name()));
+        rest.properties()
+                .removeIf(field -> layout.covers(field.getKey())
+                        && erased.path(field.getKey()).equals(Matching.at(now.state(), field.getKey())));
+        return new Compared(now, RowMerge.of(noun, now, rest), false);
     }
 
     private static EntityState changed(EntityState now, ObjectNode wanted) {
@@ -114,9 +133,10 @@ final class RowImporter {
             if (wanted.isEmpty() && now.exists()) {
                 return RowOutcome.taken(id, RowOutcome.Kind.UNCHANGED, now.version(), null, List.of());
             }
-            var write = source.files.admit(message(id, now, wanted), "");
+            var write = source.files.admit(message(id, compared), "");
             try {
-                return change(write, now, wanted);
+                var outcome = change(write, now, wanted);
+                return compared.isErased ? outcome.ofErasedPerson() : outcome;
             } catch (KontorException refusal) {
                 var owners = Code.VALUE_TAKEN.is(refusal.code()) ? owners(now, wanted) : null;
                 // An owner may have given up its value since the refusal.
@@ -177,18 +197,19 @@ final class RowImporter {
 
     // --- writing
 
-    private Message message(String id, EntityState now, ObjectNode wanted) {
-        var write = usualMessage(id, now, wanted);
-        return source.noRules ? HttpWrite.withoutRules(write) : write;
+    private Message message(String id, Compared compared) {
+        boolean noRules = source.noRules || compared.isErased;
+        var write = usualMessage(id, compared.now, compared.wanted, noRules);
+        return noRules ? HttpWrite.withoutRules(write) : write;
     }
 
-    private Message usualMessage(String id, EntityState now, ObjectNode wanted) {
-        var key = "import/" + source.name + (source.noRules ? "/no-rules/" : "/")
+    private Message usualMessage(String id, EntityState now, ObjectNode wanted, boolean noRules) {
+        var key = "import/" + source.name + (noRules ? "/no-rules/" : "/")
                 + context.ids().next();
         var version = now.exists() ? now.version() : null;
         var asked = new HttpWrite.Asked(key, context.clock().instant(), source.by, version, source.traceparent);
         if (!now.exists()) {
-            return HttpWrite.create(noun, id, wanted, asked);
+            return HttpWrite.createChecked(noun, id, wanted, asked);
         }
         var changes = Json.object();
         wanted.properties().forEach(field -> changes.putObject(field.getKey()).set("$set", field.getValue()));

@@ -27,7 +27,10 @@ record RowOutcome(
         List<String> rules,
 
         @Schema("The unique fields whose value the entity gives up") @Omitted @Nullable
-        List<String> frees) {
+        List<String> frees,
+
+        @Schema("True if the row was created as that of an erased person, without starting rules") @Omitted @Nullable
+        Boolean erased) {
     enum Kind {
         CREATED,
         CHANGED,
@@ -36,7 +39,11 @@ record RowOutcome(
     }
 
     static RowOutcome taken(String id, Kind kind, long version, @Nullable List<String> rules, List<String> frees) {
-        return new RowOutcome(id, kind, version, null, null, null, null, rules, frees.isEmpty() ? null : frees);
+        return new RowOutcome(id, kind, version, null, null, null, null, rules, frees.isEmpty() ? null : frees, null);
+    }
+
+    RowOutcome ofErasedPerson() {
+        return new RowOutcome(id, outcome, version, code, detail, errors, takenBy, rules, frees, true);
     }
 
     static RowOutcome refused(
@@ -47,6 +54,6 @@ record RowOutcome(
         var id = row.path("id").asText(null);
         var errors = refusal instanceof Refusal withProblems ? withProblems.problems() : null;
         return new RowOutcome(
-                id, Kind.REFUSED, null, refusal.code(), refusal.getMessage(), errors, takenBy, rules, null);
+                id, Kind.REFUSED, null, refusal.code(), refusal.getMessage(), errors, takenBy, rules, null, null);
     }
 }

@@ -35,12 +35,18 @@ public final class LargeWebhooks {
     private final Semaphore portions = new Semaphore(2 * MAX_BYTES / PORTION);
     private final ReentrantLock parsing = new ReentrantLock();
 
-    /** Reads a body and passes it on. Refused if it is too large (KON-1413), or while too many large ones are arriving (KON-1503). */
+    /** Reads a body, unpacks it and passes it on. Refused if it is too large (KON-1413), or while too many large ones are arriving (KON-1503). */
     Reply receive(Call call, Function<byte[], Reply> receiver) {
         if (call.headers().contentLength().orElse(0) > MAX_BYTES) {
             throw tooLarge();
         }
-        var first = call.nextBytes(PORTION);
+        try (var body = new UnpackedBody(call, MAX_BYTES)) {
+            return receive(body, receiver);
+        }
+    }
+
+    private Reply receive(UnpackedBody body, Function<byte[], Reply> receiver) {
+        var first = body.next(PORTION);
         if (first.length < PORTION) {
             return receiver.apply(first);
         }
@@ -50,7 +56,7 @@ public final class LargeWebhooks {
             while (read.getLast().length == PORTION) {
                 take(read.size());
                 taken++;
-                read.add(call.nextBytes(PORTION));
+                read.add(body.next(PORTION));
             }
             return alone(read, receiver);
         } finally {

@@ -1,5 +1,6 @@
 package kontor.ingress.routes.messages;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
@@ -109,7 +110,12 @@ public final class WebhookRoutes {
             return Reply.json(200, Json.object().put("challenge", verified.challenge()));
         }
         var data = Json.object().put("name", name).put("id", verified.id()).put("type", verified.type());
-        data.set("headers", headerFilter.apply(call.headers()).without(webhook.secretHeaders()));
+        data.set(
+                "headers",
+                headerFilter
+                        .apply(call.headers())
+                        .<ObjectNode>without(webhook.secretHeaders())
+                        .without("content-encoding"));
         data.set("body", verified.body());
         if (bytes.length > MAX_INLINE_BYTES || !RawBodies.add(data, bytes)) {
             data.set("body", LargeWebhooks.part(verified.body()));
