@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kontor.kernel.message.Admission;
@@ -37,6 +38,7 @@ import kontor.testkit.virtual.Witness;
 /** A node with an operator, and a partner that can be down, refuses what is "bad", and takes each idempotency key once. */
 final class FlowStage {
     private static final VirtualNode.Shape SHAPE = VirtualNode.Shape.STANDARD;
+    private static final Map<Class<?>, Model> MODELS = new ConcurrentHashMap<>();
 
     /** The requests that the partner has accepted, in order. */
     final List<String> accepted = new ArrayList<>();
@@ -81,7 +83,7 @@ final class FlowStage {
 
     /** Plays a story without a crash, and once more for each point at which the node can die. No permit may be left. */
     static void withCrashAtEveryStep(Class<? extends Business> business, Consumer<FlowStage> story) {
-        var model = RehearsalModel.model(List.of(business));
+        var model = modelOf(business);
         var points = CrashAt.never();
         new FlowStage(model, points).play(story);
         for (int point : points.distinctPoints()) {
@@ -95,7 +97,11 @@ final class FlowStage {
     }
 
     static void withoutCrash(Class<? extends Business> business, Consumer<FlowStage> story) {
-        new FlowStage(RehearsalModel.model(List.of(business)), CrashAt.never()).play(story);
+        new FlowStage(modelOf(business), CrashAt.never()).play(story);
+    }
+
+    private static Model modelOf(Class<? extends Business> business) {
+        return MODELS.computeIfAbsent(business, _ -> RehearsalModel.model(List.of(business)));
     }
 
     private void play(Consumer<FlowStage> story) {

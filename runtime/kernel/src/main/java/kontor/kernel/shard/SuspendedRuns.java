@@ -227,8 +227,7 @@ final class SuspendedRuns {
 
     private LoadedRun toEnd(ActiveRun active) {
         var pass = table.of(active.run().id());
-        boolean isAtGate = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED);
-        var start = isAtGate
+        var start = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED)
                 ? Start.valueOf(pass.terms().start())
                 : active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY;
         return new LoadedRun(active.run(), active.message(), active.steps(), start);
@@ -240,7 +239,12 @@ final class SuspendedRuns {
         if (pass != null && pass.status() == Status.QUEUED && pass.terms().throttled()) {
             // It queues again, for its other gates only.
             passes.left(run, Status.RETRYING, now.clock(), out);
-            resume(active, starting(run, run.attempts()), Start.valueOf(pass.terms().start()), now.clock(), out);
+            resume(
+                    active,
+                    starting(run, run.attempts()),
+                    Start.valueOf(pass.terms().start()),
+                    now.clock(),
+                    out);
         } else if (run.state() == RunState.RETRYING) {
             retry(active, run.attempts() + 1, now.clock(), out);
         } else {

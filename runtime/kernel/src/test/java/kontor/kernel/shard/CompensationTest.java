@@ -48,8 +48,14 @@ class CompensationTest {
 
     private void fails(End end) {
         harness.ends(run, end);
-        harness.wakes(run);
+        compensates();
         assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
+    }
+
+    /** The run is read again at once, without a timer. */
+    private void compensates() {
+        assertThat(harness.effects(Effect.Load.class)).containsExactly(new Effect.Load(run));
+        harness.loaded(run);
     }
 
     private Refused error() {
@@ -69,7 +75,7 @@ class CompensationTest {
                 .isEqualTo(Json.object().put("open", 0));
         assertThat(harness.state(run)).isEqualTo(RunState.RUNNING);
 
-        harness.wakes(run);
+        compensates();
         assertThat(harness.record(run).attempts()).isEqualTo(1);
         harness.ends(run, new End.Undone(new Refused("KON-2500", "sold out")));
 
