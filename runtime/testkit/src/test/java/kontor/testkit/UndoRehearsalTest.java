@@ -168,6 +168,9 @@ class UndoRehearsalTest {
                 .afterCrashAtEveryStep()
                 .after(hours(2))
                 .thenFails("KON-5201")
+                .then(world -> assertThat(world.runs())
+                        .anyMatch(run ->
+                                run.error() != null && run.error().detail().contains("may have had its effect")))
                 .then(world -> assertThat(world.entity($.Buyer, "ann").orders()).isZero());
     }
 }
