@@ -760,6 +760,8 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <!-- The examples have no POMs of their own, so the root project formats them. -->
+                <include>business-examples/*/src/*/java/**/*.java</include>
               </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>

@@ -55,8 +55,12 @@ public final class Workshop implements Business {
                 var items = List.of(
                         Invoice.Item.of("Arbeit", 1, done.labour()).taxed(VAT),
                         Invoice.Item.of("Material", 1, done.parts()).taxed(VAT));
-                var buyer = new Invoice.Party(done.name() == null ? "Auftrag " + repair.id() : done.name(), done.address(), null);
-                var details = Invoice.Details.issued(today).supplied(today).due(today.plusDays(30)).between(SELLER, buyer);
+                var buyer = new Invoice.Party(
+                        done.name() == null ? "Auftrag " + repair.id() : done.name(), done.address(), null);
+                var details = Invoice.Details.issued(today)
+                        .supplied(today)
+                        .due(today.plusDays(30))
+                        .between(SELLER, buyer);
                 var invoice = send(
                         $.Invoice.create,
                         Invoice.Create.of(repair.id(), "CHF", items)
