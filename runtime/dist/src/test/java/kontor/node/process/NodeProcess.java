@@ -1,6 +1,7 @@
 package kontor.node.process;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.node.Patience;
+import kontor.node.access.Caller;
 import kontor.testkit.FreePorts;
 
 /** The packaged node as a process: started on a folder and port, killed without warning, started again. */
@@ -197,6 +199,17 @@ final class NodeProcess implements AutoCloseable {
     String log() throws IOException {
         var log = folder.resolve("node.log");
         return Files.exists(log) ? Files.readString(log) : "";
+    }
+
+    /** Waits for a text in the output. The node prints its summary just after it has become ready. */
+    void awaitOutput(String text) {
+        Caller.await(() -> {
+            try {
+                return log().contains(text);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     /** Kills the process as a power cut would: no handler of it runs. */

@@ -26,7 +26,7 @@ class PausedKillNineIT {
             node.restart();
             assertThat(caller.get("/health/ready").at("/paused")).isEqualTo("true");
             assertThat(caller.get("/metrics").text()).contains("kontor_node_run_starts 0.0");
-            assertThat(node.log()).contains("Paused:");
+            node.awaitOutput("Paused:");
             assertThat(caller.post("/resume", "").status()).isEqualTo(200);
             node.kill();
 
