@@ -166,12 +166,16 @@ class ToolCallingTest {
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4407"));
     }
 
-    @Test
-    void aModelThatTakesToolsOnlyInResponsesIsAskedThereWithItsEncryptedReasoning() throws Exception {
-        var connector = connector(Kind.OPENAI);
+    private static void takesToolsOnlyInResponses() {
         SERVER.stubFor(post("/v1/chat/completions")
                 .willReturn(badRequest()
                         .withBody("{\"error\":{\"message\":\"To use function tools, use /v1/responses\"}}")));
+    }
+
+    @Test
+    void aModelThatTakesToolsOnlyInResponsesIsAskedThereWithItsEncryptedReasoning() throws Exception {
+        var connector = connector(Kind.OPENAI);
+        takesToolsOnlyInResponses();
         answers("/v1/responses", """
                 {'id':'r','model':'model-1','status':'completed','usage':{'input_tokens':2000,'output_tokens':500},
                  'output':[{'type':'reasoning','id':'rs','summary':[],'encrypted_content':'gAAA'},
@@ -260,9 +264,7 @@ class ToolCallingTest {
     @Test
     void commentaryIsNoPartOfTheAnswerAndEachMessageGoesBackWithItsPhase() throws Exception {
         var connector = connector(Kind.OPENAI);
-        SERVER.stubFor(post("/v1/chat/completions")
-                .willReturn(badRequest()
-                        .withBody("{\"error\":{\"message\":\"To use function tools, use /v1/responses\"}}")));
+        takesToolsOnlyInResponses();
         answers("/v1/responses", """
                 {'id':'r','model':'model-1','status':'completed','output':[
                  {'type':'message','role':'assistant','phase':'commentary','content':[{'type':'output_text','text':'{\\'approved\\':false}'}]},

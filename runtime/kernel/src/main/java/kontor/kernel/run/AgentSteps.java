@@ -29,7 +29,7 @@ final class AgentSteps {
                 .orElse(steps.code().firstNameOf(rule));
         this.steps = steps;
         this.entities = entities;
-        this.tools = new AgentTools(plan, name, new SentMessages(host, steps), steps, messages, entities);
+        this.tools = new AgentTools(plan, name, new SentMessages(plan, host, steps), steps, messages, entities);
         this.budget = new AgentBudget(plan);
     }
 

@@ -26,13 +26,11 @@ final class AgentTools {
     private final Steps steps;
     private final Map<String, AgentTool> tools = new LinkedHashMap<>();
     private final SentMessages sent;
-    private final boolean hasTests;
     private @Nullable String lastRefusal;
 
     AgentTools(
             AgentPlan plan, String agent, SentMessages sent, Steps steps, MessageSteps messages, EntitySteps entities) {
         this.sent = sent;
-        this.hasTests = !plan.all(AgentPlan.Restriction.class).isEmpty();
         this.steps = steps;
         var verbs = plan.all(AgentPlan.Tool.class);
         var files = new ShownFiles(plan.files());
@@ -128,7 +126,7 @@ final class AgentTools {
 
     /** Lets the last calls take effect, so that the tests of the next question see them. */
     void finish() {
-        if (hasTests) {
+        if (sent.areTested()) {
             sent.await();
         }
     }

@@ -63,7 +63,8 @@ final class CallerFiles implements FileStore {
             if (message.data().hasNonNull("raw")
                     && Json.as(message.data().get("raw"), RawBody.class) instanceof RawBody raw
                     && raw.encoding() != RawBody.Encoding.FILE) {
-                FileIds.forEachMentioned(Json.of(List.of(raw.text(), unescaped(raw.text()))), named::add);
+                var text = raw.text();
+                FileIds.forEachMentioned(Json.of(List.of(text, unescaped(text))), named::add);
             }
         }
     }

@@ -39,7 +39,6 @@ final class SendTool<P> implements AgentTool {
     private final ToolConsent consent;
     private final ShownFiles files;
     private final SentMessages sent;
-    private final boolean isAnyCallTested;
     private final String by;
     private final ObjectNode fixed = Json.object();
 
@@ -59,7 +58,6 @@ final class SendTool<P> implements AgentTool {
         this.messages = messages;
         this.consent = new ToolConsent(verb, plan, sent, steps.journal());
         this.sent = sent;
-        this.isAnyCallTested = !plan.all(AgentPlan.Restriction.class).isEmpty();
         this.by = by;
         plan.all(AgentPlan.Fixed.class).stream()
                 .filter(one -> one.tool().name().equals(verb.name()))
@@ -170,10 +168,7 @@ final class SendTool<P> implements AgentTool {
 
     private Outcome send(P payload) {
         if (verb instanceof Command<P, ?> command) {
-            // Its rule may send further messages, which only a test needs to wait for.
-            if (isAnyCallTested) {
-                sent.addNext(verb.name());
-            }
+            sent.addCommand(verb.name());
             return answer(messages.ask(command, payload));
         }
         sent.add(

@@ -15,6 +15,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store;
 import kontor.sdk.builtin.$;
+import kontor.sdk.spi.AgentPlan;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class SentMessages {
 
     private final RunHost host;
     private final Steps steps;
+    private final boolean areTested;
 
     /** The verb of each message whose work may not be done. */
     private final Map<String, String> verbs = new LinkedHashMap<>();
@@ -48,7 +50,8 @@ final class SentMessages {
         BUSY
     }
 
-    SentMessages(RunHost host, Steps steps) {
+    SentMessages(AgentPlan plan, RunHost host, Steps steps) {
+        this.areTested = !plan.all(AgentPlan.Restriction.class).isEmpty();
         this.host = host;
         this.steps = steps;
     }
@@ -57,9 +60,16 @@ final class SentMessages {
         verbs.put(message, verb);
     }
 
-    /** Adds the command that the next step sends. */
-    void addNext(String verb) {
-        add(steps.runId() + "." + steps.journal().next(), verb);
+    /** Whether the agent has a test or an approval for any of its calls. */
+    boolean areTested() {
+        return areTested;
+    }
+
+    /** Adds the command that the next step sends. Its rule may send further messages, which only a test needs to wait for. */
+    void addCommand(String verb) {
+        if (areTested) {
+            add(steps.runId() + "." + steps.journal().next(), verb);
+        }
     }
 
     /** Waits, for a limited time, until no message is busy. A run that an earlier release has executed past this point has no such step. */
@@ -167,7 +177,8 @@ final class SentMessages {
         var model = steps.code();
         var target = write.target().split("/", 2);
         var noun = model.noun(target[0]);
-        if (noun == null || target.length < 2 || Triggers.heard(model, noun).isEmpty()) {
+        var types = noun == null ? List.<String>of() : Triggers.heard(model, noun);
+        if (noun == null || target.length < 2 || types.isEmpty()) {
             return List.of();
         }
         long version = steps.current(noun, target[1]).version();
@@ -176,8 +187,8 @@ final class SentMessages {
                 .stream()
                 .filter(event ->
                         event.key().run().equals(run.id()) && event.key().step() == write.index())
-                .flatMap(event -> Triggers.heard(model, noun).stream()
-                        .map(type -> Triggers.messageId(model, type, noun, target[1], event.version())))
+                .flatMap(event ->
+                        types.stream().map(type -> Triggers.messageId(model, type, noun, target[1], event.version())))
                 .toList();
     }
 
