@@ -20,6 +20,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters.Called;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Tracing;
+import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.Resumption;
@@ -34,6 +35,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out a run's requests through its shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
@@ -46,6 +48,9 @@ final class PekkoRunHost implements RunHost {
     private final RunTraces traces;
     private Ticket ticket;
     private Model model;
+
+    /** The timeout that has passed while the attempt finishes its step. */
+    private volatile @Nullable AttemptTimeout expired;
 
     PekkoRunHost(
             NodeContext node,
@@ -118,25 +123,33 @@ final class PekkoRunHost implements RunHost {
 
     /** Ends the attempt if it executes for longer than this. */
     void limit(Duration limit) {
+        var timeout = AttemptTimeout.of(limit, ticket, model);
+        after(limit, timeout.finishesStep() ? () -> windDown(timeout) : () -> timeOut(timeout));
+    }
+
+    private void after(Duration delay, Runnable action) {
         execution.timeout = node.system()
                 .scheduler()
-                .scheduleOnce(
-                        limit,
-                        () -> {
-                            if (!execution.over) {
-                                execution.over = true;
-                                var end = new End.Threw(
-                                        Code.TIMED_OUT, "at work for longer than its timeout of " + limit);
-                                traces.ended(end);
-                                runs.leave(execution);
-                                var _ = runs.callEnded(execution).thenRun(() -> {
-                                    localShard.tell(
-                                            new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
-                                    runs.forget(execution.run, execution.token);
-                                });
-                            }
-                        },
-                        node.system().executionContext());
+                .scheduleOnce(delay, action, node.system().executionContext());
+    }
+
+    private void windDown(AttemptTimeout timeout) {
+        expired = timeout;
+        execution.interruptBody();
+        var _ = runs.callInFlight(execution).thenRun(() -> after(AttemptTimeout.GRACE, () -> timeOut(timeout)));
+    }
+
+    private void timeOut(AttemptTimeout timeout) {
+        if (!execution.over) {
+            execution.over = true;
+            var end = timeout.abandoned();
+            traces.ended(end);
+            runs.leave(execution);
+            var _ = runs.callEnded(execution).thenRun(() -> {
+                localShard.tell(new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
+                runs.forget(execution.run, execution.token);
+            });
+        }
     }
 
     @Override
@@ -229,7 +242,7 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public boolean isStopping() {
-        return execution.stopping;
+        return execution.stopping || expired != null;
     }
 
     @Override
@@ -252,6 +265,11 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public void finish(Progress progress, End end) {
+        var timeout = expired;
+        report(progress, timeout == null ? end : timeout.endOf(end));
+    }
+
+    private void report(Progress progress, End end) {
         if (!execution.over) {
             // The answer to its last step may already use the names of the new release.
             if (!(end instanceof End.Unreachable || end instanceof End.Undone)) {
@@ -366,7 +384,7 @@ final class PekkoRunHost implements RunHost {
         var body = new BodyThread(code, runs.registerCall(execution.run));
         execution.body = body;
         // The attempt may have ended before its body was registered.
-        if (execution.over || execution.cancelled) {
+        if (execution.over || execution.cancelled || expired != null) {
             body.interrupt();
         }
         long began = System.nanoTime();
@@ -376,6 +394,10 @@ final class PekkoRunHost implements RunHost {
         report(code, ending, from, System.nanoTime() - began);
         if (execution.over || (execution.cancelled && !(ending instanceof OwnCode.Ending.Returned))) {
             checkpoint(NOTHING);
+        }
+        var timeout = expired;
+        if (timeout != null && !(ending instanceof OwnCode.Ending.Returned)) {
+            report(NOTHING, timeout.abandoned());
         }
         return ending;
     }

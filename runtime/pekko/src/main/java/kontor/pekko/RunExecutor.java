@@ -154,8 +154,12 @@ final class RunExecutor {
 
     /** Completes when a finished attempt may return its permit: the partner still counts a call in flight. */
     CompletableFuture<Void> callEnded(Execution execution) {
-        var call = execution.limited ? calls.get(execution.run) : null;
-        return call == null ? CompletableFuture.completedFuture(null) : call;
+        return execution.limited ? callInFlight(execution) : CompletableFuture.completedFuture(null);
+    }
+
+    /** Completes when the call that a run is making now has ended. */
+    CompletableFuture<Void> callInFlight(Execution execution) {
+        return calls.getOrDefault(execution.run, CompletableFuture.completedFuture(null));
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,11 +52,12 @@ final class FaultyNode implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("kontor.patience", 180));
 
     private static final Model MODEL = ModelBuilder.build(
-            ServiceLoader.load(Index.class).stream()
-                    .map(ServiceLoader.Provider::get)
-                    .toList(),
-            List.of(Kitchen.class, Club.class, Pantry.class),
-            _ -> "1");
+                    ServiceLoader.load(Index.class).stream()
+                            .map(ServiceLoader.Provider::get)
+                            .toList(),
+                    List.of(Kitchen.class, Club.class, Pantry.class),
+                    _ -> "1")
+            .withoutUndoIn(Set.of("1"));
 
     private final EmbeddedStore real;
     private final FaultyStore store;

@@ -173,4 +173,30 @@ class UndoRehearsalTest {
                                 run.error() != null && run.error().detail().contains("may have had its effect")))
                 .then(world -> assertThat(world.entity($.Buyer, "ann").orders()).isZero());
     }
+
+    static final class Late implements Business {
+        final Rule settled = on($.Bill.settled, _ -> {
+                    send($.Order.price, new Order.Quote("o1", 1));
+                    undo(() -> db.upsert($.Buyer, "ann", $.Buyer.orders.minus(1)));
+                    db.upsert($.Buyer, "bob", $.Buyer.orders.plus(1));
+                })
+                .retry(Retry.never())
+                .timeout(seconds(5));
+
+        final Rule price = on($.Order.price, quote -> {
+            db.upsert($.Buyer, "ann", $.Buyer.orders.plus(1));
+            sleep(seconds(7));
+            return new Order.Price(quote.amount());
+        });
+    }
+
+    @Test
+    void aStepThatAnswersSoonAfterTheTimeoutGetsItsUndoAndNoFurtherStepBegins() {
+        rehearse(Late.class)
+                .when($.Bill.settled, new Bill("b1", "o1", 5))
+                .after(minutes(1))
+                .thenFails("KON-5201")
+                .then(world -> assertThat(world.entity($.Buyer, "ann").orders()).isZero())
+                .then(world -> assertThat(world.list($.Buyer)).hasSize(1));
+    }
 }

@@ -61,6 +61,14 @@ class OwnStepsTest {
                     undo(() -> step("unbook", key -> Crm.call("unbook", job.id(), key)));
                     step("post", key -> Crm.call("post", job.id(), key));
                 }).retry(Retry.never());
+                final Rule late = on($.Client.late, job -> {
+                    step("book", hours(1), key -> {
+                        Crm.call("book", job.id(), key);
+                        try { Thread.sleep(hours(1)); } catch (InterruptedException e) { /* It answers late. */ }
+                    });
+                    undo(() -> step("unbook", key -> Crm.call("unbook", job.id(), key)));
+                    step("post", key -> Crm.call("post", job.id(), key));
+                }).timeout(seconds(3)).retry(Retry.never());
                 final Rule slept = on($.Client.slept, job -> {
                     var card = step("card", Card.class, key -> new Card("ada", Crm.call("first", job.id(), key)));
                     sleep(days(1));
@@ -97,7 +105,7 @@ class OwnStepsTest {
         desk = Sources.of("desk", "Desk")
                 .type("desk.Client", """
                         @Noun public record Client(String id, @Personal String name) {
-                            @Verb({"plain", "hurried", "limited", "stubborn", "reading", "undone", "slept", "printed"})
+                            @Verb({"plain", "hurried", "limited", "stubborn", "reading", "undone", "late", "slept", "printed"})
                             public record Job(@Subject String id) {}
                             @Verb("batched") public record Entry(@Subject String id, @Personal String name) {}
                             @Verb(value = "mint", reply = Token.class) public record Mint(@Subject String id) {}
@@ -175,6 +183,15 @@ class OwnStepsTest {
         assertThat(errorOf(hurried))
                 .contains("KON-5201", "step 'post' was at work for longer than its timeout of PT1S");
         assertThat(errorOf(limited)).contains("KON-5201", "PT3S");
+    }
+
+    @Test
+    void aStepThatAnswersAfterTheTimeoutOfItsRuleGetsItsUndo() {
+        assertThat(errorOf(send("late", "slow"))).contains("KON-5201").doesNotContain("may have had");
+
+        assertThat(crm.keys("book", "slow")).hasSize(1);
+        assertThat(crm.keys("unbook", "slow")).hasSize(1);
+        assertThat(crm.keys("post", "slow")).isEmpty();
     }
 
     @Test

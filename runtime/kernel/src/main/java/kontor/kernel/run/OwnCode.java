@@ -207,7 +207,8 @@ public final class OwnCode extends InsideStep {
     /** Returns the ending of an attempt that the host has interrupted at its timeout. */
     public Ending timedOut() {
         return new Ending.Failed(
-                Code.TIMED_OUT.id(), title() + " was at work for longer than its timeout of " + timeout);
+                Code.TIMED_OUT.id(),
+                title() + " was at work for longer than its timeout of " + timeout + ", and may have had its effect");
     }
 
     /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, holds a secret, or cannot be read back. */

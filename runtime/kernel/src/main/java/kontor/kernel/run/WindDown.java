@@ -3,7 +3,7 @@ package kontor.kernel.run;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses where a run stops that was cancelled and is to compensate. It begins no new effect. But it finishes a step that may have had
+ * Chooses where a run stops that was cancelled and is to compensate, or that has passed its timeout. It begins no new effect. But it finishes a step that may have had
  * its effect, and continues through the reads after it, so that it reaches that step's {@code undo}.
  */
 final class WindDown {

@@ -119,23 +119,10 @@ final class RunCompletion {
         if (marker != null) {
             end(loaded, Input.FAIL, compensationFailed(Undo.error(marker), error), null, now, out);
         } else if (loaded.hasUndos() && Undo.follows(error)) {
-            beginCompensation(loaded, namingDoubt(error, loaded), now, out);
+            beginCompensation(loaded, error, now, out);
         } else {
             end(loaded, failOrRefuse(loaded, error), error, null, now, out);
         }
-    }
-
-    // A compensated run looks as if nothing were left of it.
-    private static Refused namingDoubt(Refused error, LoadedRun loaded) {
-        if (!Code.TIMED_OUT.is(error.code())) {
-            return error;
-        }
-        int last = loaded.nextStep() - 1;
-        return new Refused(
-                error.code(),
-                error.detail() + "; " + (loaded.isOpen(last) ? "step " + last : "a step that was under way")
-                        + " may have had its effect, and an undo after it was not reached. Check that effect, or"
-                        + " register its undo before the step");
     }
 
     private Input failOrRefuse(LoadedRun loaded, Refused error) {

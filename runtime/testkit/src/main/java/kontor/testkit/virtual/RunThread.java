@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.RunHost.End;
@@ -34,6 +35,10 @@ final class RunThread {
     final Map<Integer, Outcome> replies = new HashMap<>();
     boolean cancelled;
     boolean stopping;
+
+    /** The timeout that has passed while the attempt finishes its step. */
+    @Nullable
+    AttemptTimeout expired;
     /** The step whose reply it waits for, -1 when it waits for none. */
     int awaited = -1;
     /** Incremented with each request, so that a late answer can be recognised. */

@@ -101,7 +101,7 @@ final class VirtualHost implements RunHost {
 
     @Override
     public boolean isStopping() {
-        return thread.stopping;
+        return thread.stopping || thread.expired != null;
     }
 
     @Override
@@ -116,7 +116,7 @@ final class VirtualHost implements RunHost {
 
     @Override
     public void finish(Progress progress, End end) {
-        thread.ask(new Request.Finish(progress, end));
+        thread.ask(new Request.Finish(progress, thread.expired == null ? end : thread.expired.endOf(end)));
     }
 
     @Override

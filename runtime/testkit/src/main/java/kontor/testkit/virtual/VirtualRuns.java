@@ -13,12 +13,11 @@ import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
-import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
@@ -26,7 +25,6 @@ import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.RunThread.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -61,20 +59,31 @@ final class VirtualRuns {
                 context.outside.provisions());
         thread.begin(() -> Resumption.execute(ticket, host));
         scheduleResume(thread, null);
-        limit(rule, thread.run, token);
-    }
-
-    private void limit(RuleModel rule, String run, long token) {
         var limit = rule.options().timeout();
         if (limit != null) {
-            context.timers.at(context.now().plus(limit), shard.alive(() -> timedOut(run, token, limit)));
+            limit(AttemptTimeout.of(limit, ticket, context.model), thread.run, token);
         }
     }
 
-    private void timedOut(String run, long token, Duration limit) {
+    // The timers refer to the run only by its id, so that an abandoned thread can be collected.
+    private void limit(AttemptTimeout timeout, String run, long token) {
+        Runnable action =
+                timeout.finishesStep() ? () -> windDown(timeout, run, token) : () -> timeOut(timeout, run, token);
+        context.timers.at(context.now().plus(timeout.limit()), shard.alive(action));
+    }
+
+    private void windDown(AttemptTimeout timeout, String run, long token) {
+        var thread = thread(run, token);
+        if (thread != null) {
+            thread.expired = timeout;
+            context.timers.at(
+                    context.now().plus(AttemptTimeout.GRACE), shard.alive(() -> timeOut(timeout, run, token)));
+        }
+    }
+
+    private void timeOut(AttemptTimeout timeout, String run, long token) {
         if (abandon(run, token)) {
-            var end = new End.Threw(Code.TIMED_OUT, "at work for longer than its timeout of " + limit);
-            shard.tell(new ShardCommand.Finish(run, token, new Progress(List.of(), List.of()), end));
+            shard.tell(new ShardCommand.Finish(run, token, new Progress(List.of(), List.of()), timeout.abandoned()));
         }
     }
 

@@ -1,0 +1,43 @@
+package kontor.kernel.run;
+
+import java.time.Duration;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.RunHost.End;
+import kontor.sdk.spi.Code;
+
+/**
+ * The timeout of a rule, for one attempt. An {@code undo} follows its step, so an attempt that was abandoned during that step would leave
+ * its effect behind. If the rule has an {@code undo}, the attempt therefore stops as a cancelled one does ({@link WindDown}). Internal to
+ * the runtime.
+ *
+ * @param limit how long the attempt may execute
+ * @param finishesStep whether the attempt gets a grace period to finish its step
+ */
+public record AttemptTimeout(Duration limit, boolean finishesStep) {
+    /** The grace period. It begins once a call to a connector that is in flight has ended. */
+    public static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** Returns the timeout of the attempt that a ticket starts. */
+    public static AttemptTimeout of(Duration limit, Ticket ticket, Model model) {
+        return new AttemptTimeout(limit, model.mayUndo(ticket.run()) && !Undo.isUnderWay(ticket.steps()));
+    }
+
+    /** Returns the end of an attempt that has stopped by itself after the timeout, for the given reason. */
+    public End endOf(End own) {
+        return own instanceof End.Unreachable ? abandoned() : new End.Threw(Code.TIMED_OUT, detail());
+    }
+
+    /** Returns the end of an attempt that has been abandoned. */
+    public End abandoned() {
+        return finishesStep
+                ? new End.Threw(
+                        Code.TIMED_OUT,
+                        detail() + "; a step that had no result may have had its effect, and an undo after it was not"
+                                + " reached. Check that effect, or register its undo before the step")
+                : new End.Threw(Code.TIMED_OUT, detail());
+    }
+
+    private String detail() {
+        return "at work for longer than its timeout of " + limit;
+    }
+}
