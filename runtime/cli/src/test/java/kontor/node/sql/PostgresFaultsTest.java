@@ -67,11 +67,7 @@ class PostgresFaultsTest {
 
     private String post(Connection connection) throws SQLException {
         executions.incrementAndGet();
-        used.set(connection
-                .createStatement()
-                .executeQuery("select 1")
-                .getStatement()
-                .getConnection());
+        used.set(connection.unwrap(org.postgresql.jdbc.PgConnection.class));
         return column(connection, "insert into ledger (invoice) values ('i-1') returning entry")
                 .getFirst();
     }

@@ -5,10 +5,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +96,9 @@ final class BodyConnection {
             var data = session.connection().getMetaData();
             return proxy(
                     DatabaseMetaData.class,
-                    (called, with) -> called.getName().equals("getConnection") ? proxy : forward(data, called, with));
+                    (called, with) -> called.getName().equals("getConnection")
+                            ? proxy
+                            : guarded(forward(data, called, with), called, null));
         }
         if (!Statement.class.isAssignableFrom(method.getReturnType())) {
             return forward(session.connection(), method, arguments);
@@ -104,7 +108,21 @@ final class BodyConnection {
             throw new SQLException("the driver has returned no statement");
         }
         statements.add(statement);
-        return proxy(method.getReturnType(), (called, with) -> onStatement(statement, kinds, called, with));
+        var lent = new AtomicReference<@Nullable Object>();
+        lent.set(proxy(
+                method.getReturnType(),
+                (called, with) -> guarded(onStatement(statement, kinds, called, with), called, lent.get())));
+        return lent.get();
+    }
+
+    /** Hides the driver's statement behind a result set, because it leads to the driver's connection. */
+    private static @Nullable Object guarded(@Nullable Object result, Method origin, @Nullable Object statement) {
+        if (origin.getReturnType() != ResultSet.class || result == null) {
+            return result;
+        }
+        return proxy(
+                ResultSet.class,
+                (called, with) -> called.getName().equals("getStatement") ? statement : forward(result, called, with));
     }
 
     /** The kinds are those of a prepared text, or of a batch. */

@@ -204,6 +204,12 @@ class SqlContractTest {
                 connection -> connection.unwrap(Connection.class).commit(),
                 connection -> connection.createStatement().getConnection().commit(),
                 connection -> connection.getMetaData().getConnection().commit(),
+                connection -> connection
+                        .createStatement()
+                        .executeQuery("select 1")
+                        .getStatement()
+                        .getConnection()
+                        .commit(),
                 connection -> execute(connection, "/* done */ COMMIT"),
                 connection -> connection.prepareStatement("select ';'; rollback"));
         for (var ending : endings) {
@@ -264,16 +270,21 @@ class SqlContractTest {
         assertThat(rows()).isZero();
     }
 
+    private Connection driversOwn(Connection lent) throws SQLException, ClassNotFoundException {
+        var name = switch (source) {
+            case "postgres" -> "org.postgresql.jdbc.PgConnection";
+            case "sqlite" -> "org.sqlite.SQLiteConnection";
+            case "h2" -> "org.h2.jdbc.JdbcConnection";
+            default -> "org.mariadb.jdbc.Connection";
+        };
+        return (Connection) lent.unwrap(Class.forName(name));
+    }
+
     @Test
     void aCommitBehindTheConnectionsBackIsPreventedOrNeverHiddenByARefusal() {
         var outcome = transaction(connection -> {
             post(connection);
-            connection
-                    .createStatement()
-                    .executeQuery("select 1")
-                    .getStatement()
-                    .getConnection()
-                    .commit();
+            driversOwn(connection).commit();
             throw refuse("too late");
         });
 
@@ -358,12 +369,7 @@ class SqlContractTest {
     void aRollbackBehindTheConnectionsBackIsNoSuccess() {
         assertThat(transaction(connection -> {
                     post(connection);
-                    connection
-                            .createStatement()
-                            .executeQuery("select 1")
-                            .getStatement()
-                            .getConnection()
-                            .rollback();
+                    driversOwn(connection).rollback();
                     post(connection);
                 }))
                 .contains("failed", "rolled back in the middle of its body");
