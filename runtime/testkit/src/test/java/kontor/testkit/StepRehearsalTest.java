@@ -290,7 +290,8 @@ class StepRehearsalTest {
         }));
 
         assertThat(error(rehearsal))
-                .isEqualTo("KON-5201 step 'crm' was at work for longer than its timeout of PT0.02S");
+                .isEqualTo(
+                        "KON-5201 step 'crm' was at work for longer than its timeout of PT0.02S, and may have had its effect");
         assertThat(KEYS).hasSize(3);
     }
 
@@ -356,6 +357,8 @@ class StepRehearsalTest {
                         new Ranked(new TreeMap<>(String.CASE_INSENSITIVE_ORDER)),
                         "without its comparator"),
                 Arguments.of(Date.class, Timestamp.valueOf("2026-01-01 10:00:00.123456"), "fraction of a millisecond"),
+                Arguments.of(String.class, "a 😀".substring(0, 3), "half of a surrogate pair"),
+                Arguments.of(String[].class, new String[] {"😀", "😀".substring(1)}, "half of a surrogate pair"),
                 Arguments.of(List.class, List.of(5L), "a number of the class Long comes back as Integer"),
                 Arguments.of(Set.class, Set.of(0.5), "a number of the class Double comes back as BigDecimal"),
                 Arguments.of(List.class, List.of(offer), "read back as List: Offer comes back as LinkedHashMap"),

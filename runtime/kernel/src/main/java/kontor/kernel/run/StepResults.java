@@ -140,7 +140,11 @@ final class StepResults {
             when back instanceof Number && value.getClass() != back.getClass() ->
                 "a number of the class " + value.getClass().getSimpleName() + " comes back as "
                         + back.getClass().getSimpleName() + ", which is not equal to it";
-            case CharSequence _ when back instanceof CharSequence -> null;
+            case CharSequence text
+            when back instanceof CharSequence ->
+                text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)
+                        ? "a text has half of a surrogate pair, as when substring cuts through an emoji"
+                        : null;
             case Date time
             when back instanceof Date other && time.compareTo(other) != 0 ->
                 "a Timestamp comes back without its fraction of a millisecond";
