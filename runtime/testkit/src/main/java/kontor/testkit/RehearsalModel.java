@@ -35,7 +35,7 @@ final class RehearsalModel {
         code.refuseFutileWaits();
         if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
             code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
-            code.capturedChanges().forEach(warning -> System.err.println("warning: " + warning));
+            code.ineffectiveStatements().forEach(warning -> System.err.println("warning: " + warning));
         }
         var findings = code.findings();
         if (!findings.isEmpty()) {

@@ -43,7 +43,7 @@ final class OutsideCalls {
         candidate.code().outsideCalls().stream()
                 .filter(call -> call.rule() != null)
                 .forEach(call -> announce.accept(call.toString()));
-        candidate.code().capturedChanges().forEach(announce);
+        candidate.code().ineffectiveStatements().forEach(announce);
         return candidate;
     }
 

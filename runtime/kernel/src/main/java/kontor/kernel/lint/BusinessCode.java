@@ -111,7 +111,7 @@ public final class BusinessCode {
      * code.
      */
     public List<String> warnings() {
-        var warnings = new ArrayList<>(capturedChanges());
+        var warnings = new ArrayList<>(ineffectiveStatements());
         for (var rule : model.rules()) {
             var race = facts.race(rule);
             if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {
@@ -134,10 +134,10 @@ public final class BusinessCode {
         return warnings;
     }
 
-    /** Returns those warnings that are about a body which changes a variable of its rule. */
-    public List<String> capturedChanges() {
+    /** Returns those warnings that are about a statement without the intended effect: a lost change, or a refusal that is not thrown. */
+    public List<String> ineffectiveStatements() {
         return model.rules().stream()
-                .flatMap(rule -> facts.captured(rule).stream().map(change -> change.warning(rule.name())))
+                .flatMap(rule -> facts.mistakes(rule).stream())
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.RuleModel;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ final class RuleFacts {
     private final Map<String, Facts> byFingerprint = new HashMap<>();
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
     private final Map<String, Object> lambdas = new HashMap<>();
-    private final Map<String, List<CapturedChanges.Change>> captured = new HashMap<>();
+    private final Map<String, List<String>> mistakes = new HashMap<>();
     private final UndoScan undos = new UndoScan();
 
     record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
@@ -37,7 +38,11 @@ final class RuleFacts {
         var reading = code.read(lambda);
         var fingerprint = analyze(reading);
         if (!rule.startsWith(BuiltIn.class.getSimpleName() + ".")) {
-            captured.put(rule, CapturedChanges.in(reading.methods()));
+            var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
+            mistakes.put(
+                    rule,
+                    Stream.concat(captured, UnthrownRefusals.in(rule, reading.methods()).stream())
+                            .toList());
         }
         return fingerprint;
     }
@@ -64,8 +69,8 @@ final class RuleFacts {
         return fingerprint;
     }
 
-    List<CapturedChanges.Change> captured(RuleModel rule) {
-        return captured.getOrDefault(rule.name(), List.of());
+    List<String> mistakes(RuleModel rule) {
+        return mistakes.getOrDefault(rule.name(), List.of());
     }
 
     UndoScan undos() {

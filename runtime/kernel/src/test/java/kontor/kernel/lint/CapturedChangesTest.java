@@ -23,7 +23,7 @@ class CapturedChangesTest {
                         "static final String D = \"0 0 * * *\"; static class Box { int n; } static class Yard implements Business {\n"
                                 + "static void fill(List<String> into) { into.add(\"\"); } static void mine(Runnable body) { step(\"s\", _ -> body.run()); }\n"
                                 + rules + "}")
-                .capturedChanges();
+                .ineffectiveStatements();
         return IntStream.range(0, lines.size())
                 .filter(i -> warnings.stream().anyMatch(one -> one.startsWith("KON-1133 rule Yard.r" + i + " ")))
                 .mapToObj(lines::get)

@@ -109,8 +109,8 @@ final class Compiled extends ClassLoader {
         return analysed().outsideCalls();
     }
 
-    List<String> capturedChanges() throws ClassNotFoundException {
-        return analysed().capturedChanges();
+    List<String> ineffectiveStatements() throws ClassNotFoundException {
+        return analysed().ineffectiveStatements();
     }
 
     private BusinessCode analysed() throws ClassNotFoundException {
