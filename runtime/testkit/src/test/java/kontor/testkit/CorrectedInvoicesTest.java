@@ -2,6 +2,8 @@ package kontor.testkit;
 
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +20,8 @@ import kontor.sdk.builtin.Refund;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An issued invoice does not change, and a used id never swallows a different request. */
 class CorrectedInvoicesTest {
@@ -77,6 +81,8 @@ class CorrectedInvoicesTest {
 
     static final class Forger implements Business {
         final Rule remove = on($.Tally.hit, hit -> db.delete($.Invoice, ID));
+        final Rule withdraw =
+                on($.Tally.toggled, _ -> db.update($.Invoice, ID, $.Invoice.status.to(Invoice.Status.VOID)));
         final Rule copy = on(
                 $.Tally.echoed,
                 hit -> db.create(
@@ -124,6 +130,58 @@ class CorrectedInvoicesTest {
                 .then(world -> {
                     assertThat(refusals(world)).singleElement().asString().contains("is not that of this invoice");
                     assertThat(world.entity($.Invoice, ID).status()).isEqualTo(Invoice.Status.OPEN);
+                });
+    }
+
+    @Test
+    void theRefundedPaymentOfADeletedInvoiceDoesNotPayAnother() {
+        rehearse(Forger.class)
+                .when($.Invoice.create, invoice("100"))
+                .when($.Payment.charge, new Payment.Charge(ID))
+                .when($.Refund.process, new Refund.Process("back", ID, new BigDecimal("100")))
+                .when($.Tally.hit, new Tally.Hit("t", "", 0))
+                .when($.Invoice.create, invoice("100"))
+                .when($.Payment.charge, new Payment.Charge(ID))
+                .then(world -> {
+                    assertThat(refusals(world)).singleElement().asString().contains("has been refunded");
+                    assertThat(world.entity($.Invoice, ID).status()).isEqualTo(Invoice.Status.OPEN);
+                });
+    }
+
+    @Test
+    void aPeriodIsNotBilledTwiceAfterItsVoidedInvoiceIsDeleted() {
+        rehearse(Forger.class)
+                .when($.Invoice.create, invoice("100"))
+                .when($.Tally.toggled, new Tally.Hit("t", "", 0))
+                .when($.Invoice.create, invoice("90"))
+                .when($.Tally.hit, new Tally.Hit("t", "", 0))
+                .when($.Invoice.create, invoice("90"))
+                .then(world -> assertThat(world.list($.Invoice))
+                        .extracting(Invoice::id)
+                        .containsExactly(ID + "~2"));
+    }
+
+    static final class Cashier implements Business {
+        final Rule payOut = on($.Tally.hit, hit -> {
+            var note = db.list($.Invoice, where($.Invoice.corrects.is(ID))).getFirst();
+            send($.Refund.process, new Refund.Process(note.id(), ID, BigDecimal.valueOf(hit.number())));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, OPEN, 20.00 are owed", "10, OPEN, 20.00 are owed", "20, PAID,"})
+    void aCreditNoteAfterAPartialRefundIsSettledByWhatIsStillOwed(int amount, Invoice.Status status, String error) {
+        rehearse(Cashier.class)
+                .when($.Invoice.create, invoice("100"))
+                .when($.Payment.charge, new Payment.Charge(ID))
+                .when($.Refund.process, new Refund.Process("goodwill", ID, new BigDecimal("30")))
+                .when($.Invoice.credit, new Invoice.Credit(ID, List.of(item("50"))))
+                .when($.Tally.hit, new Tally.Hit("t", "", amount))
+                .then(world -> {
+                    var id = note(world).id();
+                    assertThat(world.entity($.Invoice, id).status()).isEqualTo(status);
+                    assertThat(String.valueOf(world.entity($.Refund, id).error()))
+                            .contains(String.valueOf(error));
                 });
     }
 

@@ -3,9 +3,11 @@ package kontor.kernel.builtin;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.refuse;
+import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
@@ -26,11 +28,16 @@ final class BillingPeriods {
             id = first + "~" + number;
             known = db.find($.Invoice, id);
         }
-        // An earlier release did not store roundTo. The second read tells the replays of its runs from newer ones.
-        boolean keepsStep =
-                wanted.roundTo() != null && known.isEmpty() && Run.current().mayFind();
-        known = keepsStep ? db.find($.Invoice, id) : known;
-        var draft = Invoicing.invoice(id, wanted, keepsStep);
+        // An earlier release neither stored roundTo nor looked further. The second read tells the replays of its runs
+        // from newer ones.
+        boolean isCurrent = (wanted.roundTo() != null || wanted.period() != null)
+                && known.isEmpty()
+                && Run.current().mayFind();
+        known = isCurrent ? db.find($.Invoice, id) : known;
+        if (isCurrent && known.isEmpty() && wanted.period() != null) {
+            known = replacement(first, wanted.account(), wanted.period());
+        }
+        var draft = Invoicing.invoice(id, wanted, isCurrent);
         // A request that comes at the same time may get its number first.
         var stored = known.orElseGet(() -> Numbering.store(draft, wanted.series()));
         var difference = difference(stored, draft, wanted.series());
@@ -41,6 +48,13 @@ final class BillingPeriods {
                     + "; void that invoice or credit it in full, or name another period");
         }
         return stored;
+    }
+
+    /** Returns the valid invoice of a period whose earlier, withdrawn one has been deleted. */
+    private static Optional<Invoice> replacement(String first, String account, String period) {
+        return db.list($.Invoice, where($.Invoice.account.is(account), $.Invoice.period.is(period))).stream()
+                .filter(invoice -> invoice.id().startsWith(first + "~") && !isWithdrawn(invoice))
+                .findFirst();
     }
 
     private static String firstId(String account, String period) {

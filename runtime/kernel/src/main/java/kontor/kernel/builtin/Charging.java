@@ -4,6 +4,7 @@ import static kontor.sdk.Do.api;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
 import java.util.Currency;
@@ -19,6 +20,7 @@ import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.Status;
+import kontor.sdk.builtin.Refund;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ final class Charging {
         }
         var payment = known.filter(Charging::settled).orElseGet(() -> collect(invoice, known));
         if (payment.status() == Status.SUCCEEDED && invoice.status() == Invoice.Status.OPEN) {
+            if (known.filter(Charging::settled).isPresent() && Run.current().mayFind()) {
+                requireKept(payment, db.find($.Invoice, id).orElse(invoice));
+            }
             markPaid(id);
         }
         return payment;
@@ -103,6 +108,22 @@ final class Charging {
                             + Amounts.text(invoice.amountAfterCredits(), invoice.currency())
                             + "; void this invoice, and create another");
         }
+    }
+
+    // It may be the payment of a deleted invoice with the same id.
+    private static void requireKept(Payment payment, Invoice invoice) {
+        if (payment.amount().subtract(refunded(payment)).compareTo(invoice.amountAfterCredits()) < 0) {
+            throw refuse("the payment " + payment.id() + " has been refunded, and does not pay this invoice;"
+                    + " void this invoice, and create another");
+        }
+    }
+
+    /** Returns the sum of a payment's refunds that have succeeded. */
+    static BigDecimal refunded(Payment payment) {
+        return db.list($.Refund, where($.Refund.order.is(payment.id()))).stream()
+                .filter(refund -> refund.status() == Refund.Status.SUCCEEDED)
+                .map(Refund::amount)
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** Polls a pending payment, and returns whether the provider has now decided it. */

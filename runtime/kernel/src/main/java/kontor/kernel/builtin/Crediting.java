@@ -12,7 +12,6 @@ import java.time.ZoneOffset;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
-import kontor.sdk.builtin.Refund;
 
 /**
  * Issues a credit note. It is offset against its invoice if that has not been charged or has been refunded, and stays open for a refund otherwise.
@@ -39,7 +38,8 @@ final class Crediting {
         var credited = leave(invoice, notes.amountLeft().add(note.amount()));
         var charged = db.find($.Payment, invoice.id()).filter(Crediting::mayBeTaken);
         boolean owesRefund = charged.map(payment ->
-                        payment.amount().subtract(refunded(payment)).compareTo(credited.amountAfterCredits()) > 0)
+                        payment.amount().subtract(Charging.refunded(payment)).compareTo(credited.amountAfterCredits())
+                                > 0)
                 .orElse(credited.status() != Invoice.Status.OPEN);
         if (owesRefund) {
             return note;
@@ -49,13 +49,6 @@ final class Crediting {
             db.update($.Invoice, invoice.id(), $.Invoice.status.to(Invoice.Status.PAID));
         }
         return db.update($.Invoice, note.id(), $.Invoice.status.to(Invoice.Status.PAID));
-    }
-
-    private static BigDecimal refunded(Payment payment) {
-        return db.list($.Refund, where($.Refund.order.is(payment.id()))).stream()
-                .filter(refund -> refund.status() == Refund.Status.SUCCEEDED)
-                .map(Refund::amount)
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     private static Invoice leave(Invoice invoice, BigDecimal left) {

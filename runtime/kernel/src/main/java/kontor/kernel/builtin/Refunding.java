@@ -137,19 +137,23 @@ final class Refunding {
     }
 
     private static @Nullable String refusalOfCredit(Refund refund, Payment payment, Invoice credit) {
-        if (!refund.order().equals(credit.corrects())
-                || refund.amount().compareTo(credit.amount().negate()) != 0) {
-            return "the credit note " + credit.id() + " is for "
-                    + Amounts.text(credit.amount().negate(), credit.currency()) + " of the invoice "
-                    + credit.corrects();
+        var whole = credit.amount().negate();
+        if (!refund.order().equals(credit.corrects()) || refund.amount().compareTo(whole) > 0) {
+            return "the credit note " + credit.id() + " is for " + Amounts.text(whole, credit.currency())
+                    + " of the invoice " + credit.corrects();
         }
-        var overpaid = payment.amount()
+        var owed = payment.amount()
                 .subtract(givenBack(refund))
-                .subtract(db.get($.Invoice, refund.order()).amountAfterCredits());
-        return credit.status() == Invoice.Status.OPEN && refund.amount().compareTo(overpaid) <= 0
+                .subtract(db.get($.Invoice, refund.order()).amountAfterCredits())
+                .min(whole);
+        if (credit.status() != Invoice.Status.OPEN || owed.signum() <= 0) {
+            return "the credit note " + credit.id()
+                    + " has been offset against its invoice, or refunded under another id";
+        }
+        return refund.amount().compareTo(owed) == 0
                 ? null
-                : "the credit note " + credit.id()
-                        + " has been offset against its invoice, or refunded under another id";
+                : "the credit note " + credit.id() + " is for " + Amounts.text(whole, credit.currency()) + ", of which "
+                        + owed.toPlainString() + " are owed after earlier refunds; refund that amount";
     }
 
     // A refund that may have been sent counts as refunded.

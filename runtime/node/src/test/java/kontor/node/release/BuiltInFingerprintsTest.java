@@ -27,14 +27,14 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge 24a51e0e2399a363a87391c46c74cce7
-                            BuiltIn.Billing.credit 68b60d29b3b26b633200f4f534837ada
-                            BuiltIn.Billing.invoice 691310e437127e83afb6e66be9f6fa04
+                            BuiltIn.Billing.charge a6c9766976168bcf348b264a729dd6e7
+                            BuiltIn.Billing.credit e97b91ffd7ab24a526e81168aaac2734
+                            BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
                             BuiltIn.Billing.payment f0f92f687284fdff4e2042734e0d46cd
                             BuiltIn.Billing.pendingPayment 44718db08b0405637f56107fb013de3e
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
-                            BuiltIn.Billing.refund 7cb786bc1a30c56b7220dd638fe7bbf2
+                            BuiltIn.Billing.refund 3e32b5f88edaf97bce0a635e22498583
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
