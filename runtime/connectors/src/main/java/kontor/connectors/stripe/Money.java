@@ -1,6 +1,7 @@
 package kontor.connectors.stripe;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Set;
 import kontor.sdk.KontorException;
@@ -25,8 +26,7 @@ final class Money {
         if (amount.signum() <= 0) {
             throw unfit(amount, code, "more than zero");
         }
-        // Stripe requires the third digit of three-digit currencies to be zero.
-        int used = WHOLE_ONLY.contains(code) ? 0 : Math.min(digits(code), 2);
+        int used = usedDigits(code);
         if (amount.stripTrailingZeros().scale() > used) {
             throw unfit(amount, code, "at most " + used + " decimal digits");
         }
@@ -35,6 +35,16 @@ final class Money {
         } catch (ArithmeticException e) {
             throw unfit(amount, code, "less");
         }
+    }
+
+    /** Rounds minor units down to what Stripe takes; refused with KON-4213 if nothing is left. */
+    static long roundedDown(long minor, String currency) {
+        return minor(major(minor, currency).setScale(usedDigits(code(currency)), RoundingMode.DOWN), currency);
+    }
+
+    // Stripe requires the third digit of three-digit currencies to be zero.
+    private static int usedDigits(String code) {
+        return WHOLE_ONLY.contains(code) ? 0 : Math.min(digits(code), 2);
     }
 
     /** Minor units as an amount, with as many digits as the currency has. */

@@ -1,13 +1,13 @@
 package kontor.connectors.stripe;
 
 import com.stripe.StripeClient;
-import com.stripe.exception.PermissionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.BalanceTransaction;
 import com.stripe.model.PaymentIntent;
 import com.stripe.param.ChargeRetrieveParams;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.spi.Code;
@@ -21,11 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 record TransferFunds(long minor, String currency, @Nullable String charge) {
 
+    private static final List<Integer> UNREADABLE = List.of(403, 404);
+
     static TransferFunds of(StripeClient stripe, NewTransfer request, boolean isShare) throws StripeException {
         var source = request.paymentIntent();
         var payment = source != null && source.startsWith("pi_") ? charged(stripe, source) : null;
         var id = payment == null ? source : payment.getLatestCharge();
-        if (!isShare || id == null || (payment != null && "eur".equals(payment.getCurrency()))) {
+        if (!isShare || id == null) {
             return new TransferFunds(Money.minor(request.amount(), request.currency()), request.currency(), id);
         }
         try {
@@ -41,8 +43,8 @@ record TransferFunds(long minor, String currency, @Nullable String charge) {
             return settled == null || settled.getCurrency().equals(charge.getCurrency())
                     ? new TransferFunds(share, charge.getCurrency(), id)
                     : converted(share, charge.getAmount(), settled, id);
-        } catch (PermissionException e) {
-            if (payment == null) {
+        } catch (StripeException e) {
+            if (payment == null || e.getStatusCode() == null || !UNREADABLE.contains(e.getStatusCode())) {
                 throw e;
             }
             // A restricted key may not read balances. Stripe refuses the transfer if the charge has settled in another
@@ -56,7 +58,8 @@ record TransferFunds(long minor, String currency, @Nullable String charge) {
         var minor = BigDecimal.valueOf(settled.getAmount())
                 .multiply(BigDecimal.valueOf(share))
                 .divide(BigDecimal.valueOf(paid), 0, RoundingMode.DOWN);
-        return new TransferFunds(minor.longValueExact(), settled.getCurrency(), charge);
+        return new TransferFunds(
+                Money.roundedDown(minor.longValueExact(), settled.getCurrency()), settled.getCurrency(), charge);
     }
 
     // A payment has one charge for each attempt.

@@ -400,6 +400,9 @@ class StripeConnectorTest {
     @CsvSource({
         "sek, 100000, sek, 100000, 8000",
         "sek, 100000, eur, 8733, 698",
+        "eur, 10000, sek, 114500, 91600",
+        "sek, 100000, isk, 1343280, 107400",
+        "sek, 100000, kwd, 29345, 2340",
         "jpy, 1000, eur, 610, 48",
         "jpy, 1000, jpy, 1000, 80"
     })
