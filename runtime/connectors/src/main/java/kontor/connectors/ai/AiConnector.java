@@ -60,30 +60,31 @@ public final class AiConnector implements Connector {
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws Exception {
+        var step = new BilledTokens.Step(idempotencyKey, request.path("allowance"));
         return switch (operation) {
-            case "generate" -> generate(ModelRequest.of(request));
-            case "turn" -> turn(request);
+            case "generate" -> generate(ModelRequest.of(request), step);
+            case "turn" -> turn(request, step);
             case "embed" -> embed(request.path("text").asText());
             default -> throw Connector.unknownOperation(NAME, operation, "generate, embed, turn");
         };
     }
 
-    private JsonNode generate(ModelRequest question) throws Exception {
+    private JsonNode generate(ModelRequest question, BilledTokens.Step step) throws Exception {
         if (models.isEmpty()) {
             return offline(question);
         }
         var served = models.find(question.model());
-        return chat(served).ask(question, served);
+        return chat(served).ask(question, served, step);
     }
 
-    private JsonNode turn(JsonNode request) throws Exception {
+    private JsonNode turn(JsonNode request, BilledTokens.Step step) throws Exception {
         if (models.isEmpty()) {
             requireSimulation();
             return SimulatedTurns.answer(request, "offline");
         }
         var question = ModelRequest.ofTurn(request.path(Names.DIALOGUE));
         var served = models.find(question.model());
-        return chat(served).turn(question, served);
+        return chat(served).turn(question, served, step);
     }
 
     private Chat chat(Served served) {

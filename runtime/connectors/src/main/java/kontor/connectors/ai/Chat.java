@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
@@ -87,21 +88,21 @@ final class Chat {
     }
 
     /** Takes a turn of an agent, and returns as {@link #ask} does, with {@code "calls"} and perhaps an {@code "echo"}. */
-    ObjectNode turn(ModelRequest question, Served served) throws Exception {
+    ObjectNode turn(ModelRequest question, Served served, BilledTokens.Step step) throws Exception {
         var dialogue = Objects.requireNonNull(question.dialogue());
         try {
-            return ask(question, served);
+            return ask(question, served, step);
         } catch (KontorException e) {
             // Reasoning is bound to an account and to the exact messages before it. The model can go on without it.
             if (Code.MODEL_REQUEST_REFUSED.is(e.code()) && dialogue.hasEchoes()) {
-                return ask(question.within(dialogue.withoutEchoes()), served);
+                return ask(question.within(dialogue.withoutEchoes()), served, step);
             }
             throw e;
         }
     }
 
     /** Calls the model, and returns {@code {"value", "model", "inputTokens", "outputTokens", "cost"}}. */
-    ObjectNode ask(ModelRequest question, Served served) throws Exception {
+    ObjectNode ask(ModelRequest question, Served served, BilledTokens.Step step) throws Exception {
         if (ollama != null && question.files().stream().anyMatch(PdfFileContent.class::isInstance)) {
             throw ModelFiles.refusal("Ollama reads no PDF; give it the text, or images of the pages");
         }
@@ -111,14 +112,15 @@ final class Chat {
         var errors = new ModelErrors(served, provider);
         var misfits = 0;
         while (true) {
-            var reply = reply(question, served, errors).orElse(null);
+            billed.requireAllowance(step, served);
+            var reply = reply(question, served, step, errors).orElse(null);
             if (reply != null) {
-                billed.add(question, reply.usage());
+                billed.add(step, reply.usage());
                 // Anthropic advises to discard an answer that it could not make fit, and to ask again.
                 var again = reply.stop() == Stop.MISFIT ? ++misfits == 1 : limits.widen(question, served, reply);
                 if (!again) {
                     requireComplete(question, reply, errors);
-                    return answer(question, served, reply, billed.take(question));
+                    return answer(question, served, reply, billed.take(step));
                 }
             }
         }
@@ -128,10 +130,13 @@ final class Chat {
     // stall after it.
     // Returns empty if the request must be repeated, with the other name of the token limit, the schema in the
     // prompt, or another API.
-    private Optional<Reply> reply(ModelRequest question, Served served, ModelErrors errors) throws Exception {
+    private Optional<Reply> reply(ModelRequest question, Served served, BilledTokens.Step step, ModelErrors errors)
+            throws Exception {
         var strict = bound(question, served).orElse(null);
         var messages = ChatMessages.messages(question, served, strict == null ? question.schema() : null);
-        var call = new FutureTask<>(Tracing.here(() -> send(question, served, messages, strict)));
+        var body = new AtomicReference<>("");
+        var call = new FutureTask<>(Tracing.here(
+                () -> AmendingClient.observing(body::set, () -> send(question, served, messages, strict))));
         Thread.ofVirtual().name("ai").start(call);
         try {
             var reply = call.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -142,6 +147,7 @@ final class Chat {
         } catch (TimeoutException e) {
             throw errors.retryable("has not answered within " + timeout.toMillis() + " ms (ai.timeout)");
         } catch (ExecutionException e) {
+            billed.addReportedIn(step, body.get());
             if (strict != null && ModelErrors.refusesSchema(e.getCause())) {
                 refusedSchemas.add(new ModelSchema(served.name(), strict));
             } else if (!responses.follow(question, served, e.getCause()) && !limits.rename(served, e.getCause())) {

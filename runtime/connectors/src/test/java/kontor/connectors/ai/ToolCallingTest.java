@@ -8,11 +8,13 @@ import static kontor.connectors.ai.ModelServer.KEY;
 import static kontor.connectors.ai.ModelServer.REVIEW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.math.BigDecimal;
+import java.util.stream.IntStream;
 import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Structured;
 import kontor.kernel.Names;
@@ -164,6 +166,36 @@ class ToolCallingTest {
         assertThatThrownBy(() -> turn(connector(Kind.OPENAI)))
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4407"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'index':0,'message':{'role':'assistant','content':'So'},'finish_reason':'length'}",
+                "{'index':0,'message':{'role':'assistant','content':''},'finish_reason':'length'}",
+                "{'index':0,'message':{'role':'assistant','content':'So'},'finish_reason':'error'}",
+                ""
+            })
+    void responsesThatFailAreRequestedOnlyUntilTheyHaveUsedUpTheBudget(String choice) {
+        answers(
+                "/v1/chat/completions",
+                "{'id':'c','model':'model-1','usage':{'prompt_tokens':2000,'completion_tokens':500},'choices':["
+                        + choice + "]}");
+        var connector = connector(Kind.OPENAI);
+        var request = Json.object().<ObjectNode>set(Names.DIALOGUE, dialogue).set("allowance", json("{'cost':0.02}"));
+
+        var failures = IntStream.range(0, 5)
+                .mapToObj(_ -> catchThrowable(() -> connector.call("turn", request, "run-1/2")))
+                .toList();
+
+        assertThat(SERVER.getAllServeEvents()).as("requests of 0.0075 each").hasSize(3);
+        assertThat(failures.getLast())
+                .isInstanceOfSatisfying(
+                        KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4135"));
+        catchThrowable(() -> connector.call("turn", request, "run-2/2"));
+        assertThat(SERVER.getAllServeEvents())
+                .as("another run has its own budget")
+                .hasSizeGreaterThan(3);
     }
 
     private static void takesToolsOnlyInResponses() {

@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import kontor.kernel.model.Json;
 import kontor.sdk.spi.AgentPlan;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,17 @@ final class AgentBudget {
                     + answer.path("outputTokens").asLong() * ASSUMED_OUTPUT_PRICE;
             spent = spent.add(BigDecimal.valueOf(millionths, 6));
         }
+    }
+
+    /** Returns what the next turn may spend on responses that fail; null if the cost is not limited. */
+    @Nullable
+    JsonNode allowance() {
+        return limit.cost() == null
+                ? null
+                : Json.object()
+                        .put("cost", limit.cost().subtract(spent))
+                        .put("inputPrice", ASSUMED_INPUT_PRICE)
+                        .put("outputPrice", ASSUMED_OUTPUT_PRICE);
     }
 
     /** Says which limit is reached; null while another turn may begin. */

@@ -40,7 +40,8 @@ final class AgentSteps {
         memory = plan.last(AgentPlan.Conversation.class)
                 .map(conversation -> new AgentMemory(conversation, name, question, steps, entities))
                 .orElse(null);
-        var turns = new AgentTurns(steps, opening(question, type), memory == null ? Json.list() : memory.earlier());
+        var turns =
+                new AgentTurns(steps, budget, opening(question, type), memory == null ? Json.list() : memory.earlier());
         var answer = converse(turns, type);
         tools.finish();
         if (memory != null) {

@@ -13,12 +13,14 @@ import kontor.kernel.model.Json;
  */
 final class AgentTurns {
     private final Steps steps;
+    private final AgentBudget budget;
     private final ObjectNode opening;
     private final ObjectNode dialogue = Json.object();
     private final ArrayNode turns = dialogue.putArray("turns");
 
     /** Begins a dialogue with the request of its first turn, and the earlier exchanges of its conversation. */
-    AgentTurns(Steps steps, ObjectNode opening, JsonNode earlier) {
+    AgentTurns(Steps steps, AgentBudget budget, ObjectNode opening, JsonNode earlier) {
+        this.budget = budget;
         this.steps = steps;
         this.opening = opening;
         dialogue.set("earlier", earlier);
@@ -56,7 +58,11 @@ final class AgentTurns {
 
     private JsonNode take(ObjectNode request) {
         var answer = Values.done(steps.read(StepKind.CALL, Names.AGENT_TURN, request, step -> {
-            var whole = request.deepCopy().set(Names.DIALOGUE, dialogue.deepCopy());
+            var whole = request.deepCopy().<ObjectNode>set(Names.DIALOGUE, dialogue.deepCopy());
+            var allowance = budget.allowance();
+            if (allowance != null) {
+                whole.set("allowance", allowance);
+            }
             return steps.called(step, "ai", "turn", whole);
         }));
         // It is paid for, so it does not wait for the next effect to be recorded.
