@@ -142,7 +142,10 @@ final class BacktestCommand extends WhatIfCommand {
             throw usage("--since is " + since + ", which is in the future; expected a time before " + now);
         }
         var release = new Release(
-                candidate.modelFor(production.inventory()), config.provisions().settings(), _ -> Optional.empty());
+                        candidate.modelFor(production.inventory()),
+                        config.provisions().settings(),
+                        _ -> Optional.empty())
+                .calling(candidate.code().outsideCalls());
         var progress = Progress.logged(err());
         var report = new Backtest(production, release, since, until, progress::update)
                 .run(fence, corrections == null ? null : rows::add);

@@ -172,4 +172,33 @@ class WhatIfLimitsTest {
             assertThat(folder.resolve("fix.assumed.surplus.csv.txt")).hasContent("JPY");
         }
     }
+
+    @Test
+    void aRowThatRestsOnTheStepOfAnotherRunIsKeptOutOfTheCorrections() throws Exception {
+        var firm = firm("""
+                bill(asked, asked.id().equals("EUR") ? step("rate", BigDecimal.class, key -> RATE) : db.get($.Fee, "EUR").amount().multiply(money("700")));""");
+        try (var node = new QuietNode(folder, firm)) {
+            ask(node);
+
+            backtest(firm.edit("money(\"5\")", "money(\"6\")").edit("700", "900"), "--url", node.url());
+
+            assertThat(folder.resolve("fix.csv")).isEmptyFile();
+            assertThat(folder.resolve("fix.assumed.csv")).content().contains("JPY");
+        }
+    }
+
+    @Test
+    void aValueThatIsReadOutsideAStepIsNamedAndKeptOutOfTheCorrections() throws Exception {
+        var rate = Files.writeString(folder.resolve("rate"), "10");
+        var firm = firm("bill(asked, money(java.nio.file.Files.readString(java.nio.file.Path.of(\"" + rate + "\"))));");
+        try (var node = new QuietNode(folder, firm)) {
+            ask(node);
+            Files.writeString(rate, "99");
+
+            var report = backtest(firm.edit("money(\"5\")", "money(\"6\")"), "--url", node.url());
+
+            assertThat(report.get("notes").toString()).contains("may read a value outside a step", "Files.readString");
+            assertThat(folder.resolve("fix.csv")).isEmptyFile();
+        }
+    }
 }

@@ -74,7 +74,7 @@ public final class Backtest {
             recording.read(past, since, carried::hasTaken, progress);
             var edit = new Edit(model, production.inventory(), recording);
             var comparison = new Comparison(
-                    model,
+                    release,
                     recording,
                     edit,
                     since,

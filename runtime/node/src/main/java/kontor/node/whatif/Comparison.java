@@ -29,6 +29,7 @@ final class Comparison implements Copy.Script {
     final Model model;
     final Findings findings;
     final Fence fence;
+    final Map<String, String> outsideReads;
 
     private final Recording recording;
     private final Edit edit;
@@ -57,10 +58,12 @@ final class Comparison implements Copy.Script {
     /** An operator's action on a run. */
     record Action(Instant at, String run, Gateway.Operation operation) {}
 
-    Comparison(Model model, Recording recording, Edit edit, Instant since, Fence fence, Consumer<Instant> progress) {
+    Comparison(
+            Release release, Recording recording, Edit edit, Instant since, Fence fence, Consumer<Instant> progress) {
         this.fence = fence;
         this.since = since;
-        this.model = model;
+        this.model = release.model();
+        this.outsideReads = release.outsideReads();
         this.findings = new Findings();
         this.recording = recording;
         this.edit = edit;

@@ -61,8 +61,7 @@ final class Findings {
         if (step.writes()) {
             var row = step.row();
             if (isGuess) {
-                madeUp.add(row);
-                guessed.add(row.noun());
+                guessed(row);
             }
             reached.putIfAbsent(row, new Reach(rule, at));
             nouns.add(row.noun());
@@ -137,6 +136,12 @@ final class Findings {
     /** Notes that the answers to messages of a type may rest on an assumed answer. */
     void guessed(String type) {
         guessed.add(type);
+    }
+
+    /** Notes that an entity may rest on an assumed answer, even if it is written as in production. */
+    void guessed(Row row) {
+        madeUp.add(row);
+        guessed.add(row.noun());
     }
 
     /** Whether the outcome of a step in the copy may rest on an answer that another run has assumed. */

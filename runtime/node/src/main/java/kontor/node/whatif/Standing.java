@@ -35,6 +35,6 @@ record Standing(
 
     /** Returns the standing of a message that this run sends as in production. */
     Standing passedOn() {
-        return new Standing(false, isShifted, false, null);
+        return new Standing(false, isShifted, isGuess, null);
     }
 }

@@ -41,6 +41,9 @@ final class Trace implements Guide {
     private boolean isCounted;
     private int lastAssumed = -1;
 
+    /** The reason for a deviation that the edit does not explain. */
+    private Reason unexplained = Reason.RACE;
+
     /** Follows a run that counts for a rule. The steps of its twin are those that it has not taken yet. */
     Trace(Comparison comparison, RunRecord run, String rule, @Nullable OpenRun twin, Standing standing) {
         this.comparison = comparison;
@@ -53,6 +56,13 @@ final class Trace implements Guide {
         this.isCounted = Rules.isUpkeep(run.rule());
         if (standing.isAffected()) {
             findings.reach(run.type());
+        }
+        var read = comparison.outsideReads.get(run.rule());
+        if (read != null) {
+            findings.gaps.add(
+                    rule, "may read a value outside a step, which production has not recorded", run.id(), read);
+            this.standing = standing.guessed();
+            unexplained = Reason.OUTSIDE;
         }
     }
 
@@ -75,6 +85,7 @@ final class Trace implements Guide {
         comparison.fence.takeLatest().ifPresent(call -> {
             findings.gaps.addStopped(rule, run.id(), call);
             standing = standing.guessed();
+            unexplained = Reason.OUTSIDE;
         });
     }
 
@@ -89,6 +100,9 @@ final class Trace implements Guide {
         }
         if ((step.waits() && !pair.isSame()) || (recorded != null && pairing.hasSkippedWait(recorded))) {
             standing = standing.isAffected() ? standing.shifted() : standing;
+        }
+        if (step.writes() && standing.isGuess()) {
+            findings.guessed(step.row());
         }
         if (step.writes() || step.sends() || step.startsRows()) {
             comparison.link(run.id(), rule, step, recorded, caused(pair));
@@ -124,7 +138,7 @@ final class Trace implements Guide {
             if (isAdded && pairing.unpaired().isEmpty() && isCutShort(twin) && !standing.isShifted()) {
                 standing = standing.doubted(twin.run().state().ended() ? Reason.OPERATED : Reason.UNFINISHED);
             } else if (!standing.isAffected() && !comparison.isEdited(twin.run())) {
-                standing = standing.doubted(Reason.RACE);
+                standing = standing.doubted(unexplained);
             }
         }
         var doubt = standing.doubt();
@@ -224,6 +238,9 @@ final class Trace implements Guide {
                 inputDiffers(step.kind() != StepKind.PAYLOADS || comparison.explainsGrouping(run, twin));
             }
             return own;
+        }
+        if (step.readsEntity() || step.readsRows() || step.writes()) {
+            passGuessOn(step);
         }
         if (step.writes() && recorded instanceof Outcome.Done && action.get() instanceof Outcome.Refused) {
             findings.doubt(step, Reason.RACE);
