@@ -45,6 +45,11 @@ public final class Branches {
         return StepKind.ALL.is(step) || StepKind.FIRST.is(step);
     }
 
+    /** Returns the number of branches that a step starts. */
+    public static int count(StepRecord step) {
+        return step.request().path(BranchPlan.ITEMS).size();
+    }
+
     /** Marks the summary of a step that has not waited for all its branches. */
     public static JsonNode stopped(ObjectNode summary, Stop why) {
         return summary.put(STOPPED, Json.wireName(why));

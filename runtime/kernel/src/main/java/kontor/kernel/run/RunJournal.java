@@ -159,8 +159,8 @@ final class RunJournal {
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
     StepRecord begin(StepKind kind, String target, JsonNode request) {
-        // A branch that is stopped during a step must still register the compensation of that step.
-        advance(kind != StepKind.UNDO || !levels.isBranch());
+        // A run that is cancelled during a step must still register the compensation of that step.
+        advance(kind != StepKind.UNDO);
         this.kind = kind;
         this.target = target;
         this.request = request;

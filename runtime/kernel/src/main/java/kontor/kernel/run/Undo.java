@@ -64,6 +64,16 @@ public final class Undo {
                 .toList();
     }
 
+    /** Returns the last step of a compensated run if it has no outcome: it may have had an effect, and its {@code undo} was not reached. */
+    public static List<StepRecord> cutOff(List<StepRecord> steps) {
+        return steps.reversed().stream()
+                .dropWhile(step -> !StepKind.UNDONE.is(step))
+                .skip(1)
+                .limit(1)
+                .filter(step -> step.outcome() == null && StepKind.of(step).callsOutside())
+                .toList();
+    }
+
     /** Returns the number of compensations that a run has registered and not finished. */
     public static int pending(List<StepRecord> steps) {
         return (int) unreversed(steps).stream().filter(StepKind.UNDO::is).count();

@@ -3,13 +3,17 @@ package kontor.ingress.routes.operations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.routes.ApiContext;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.RunLifecycle;
@@ -17,7 +21,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and retries the branches of a run. */
+/** Shows, retries and compensates the branches of a run. */
 final class RunBranches {
     /** The number of branches under way that a run's view names: the oldest, which are the ones that hold it up. */
     private static final int NAMED = 20;
@@ -46,9 +50,7 @@ final class RunBranches {
                 .findFirst()
                 .orElse(-1);
         for (int item : state.inFlight().stream().limit(NAMED).toList()) {
-            var page = EachPage.id(parent.run().id(), step, item);
-            Futures.await(context.store().message(Message.RUNS, page)).stream()
-                    .flatMap(logged -> logged.runs().stream())
+            runsOf(parent.run().id(), step, item)
                     .forEach(
                             run -> open.add(new Open(item, run.id(), run.state().word())));
         }
@@ -62,12 +64,42 @@ final class RunBranches {
                 .map(found -> Branches.toRetry(found.steps()))
                 .orElse(List.of());
         runs.forEach(run -> retry(run, operation, by));
+        operate(runs, operation, by);
+    }
+
+    /**
+     * Compensates the branches that a plain cancellation of their parent has left, and theirs. The parent no longer knows of them. Returns
+     * whether there was any.
+     */
+    boolean undo(String parent, @Nullable String by) {
+        var runs = Futures.await(context.store().run(parent)).stream()
+                .filter(found -> found.run().state() == RunState.CANCELLED)
+                .flatMap(found -> found.steps().stream())
+                .filter(step -> Branches.begin(step) && step.outcome() == null)
+                .flatMap(step -> IntStream.range(0, Branches.count(step))
+                        .boxed()
+                        .flatMap(item -> runsOf(parent, step.index(), item)))
+                .map(RunBrief::id)
+                .toList();
+        long nested = runs.stream().filter(run -> undo(run, by)).count();
+        return nested + operate(runs, Operation.UNDO, by) > 0;
+    }
+
+    private Stream<RunBrief> runsOf(String parent, int step, int item) {
+        return Futures.await(context.store().message(Message.RUNS, EachPage.id(parent, step, item))).stream()
+                .flatMap(logged -> logged.runs().stream());
+    }
+
+    /** Returns the number of runs whose state has allowed the operation. */
+    private int operate(List<String> runs, Operation operation, @Nullable String by) {
         var answers = runs.stream()
                 .map(run -> context.gateway().operate(run, operation, by))
                 .toList();
+        int accepted = 0;
         for (var answer : answers) {
             try {
                 Futures.await(answer);
+                accepted++;
             } catch (KontorException e) {
                 // The parent finds out itself about a branch that was retried, dismissed or deleted before.
                 if (!Code.WRONG_RUN_STATE.is(e.code()) && !Code.NOT_FOUND.is(e.code())) {
@@ -75,5 +107,6 @@ final class RunBranches {
                 }
             }
         }
+        return accepted;
     }
 }

@@ -138,7 +138,7 @@ final class RunViews {
                         .map(move -> new Move(release(move.from()), move.to(), move.at()))
                         .toList(),
                 message == null ? null : TraceContext.idOf(message),
-                run.state() == RunState.CANCELLED && !isCompensated(run) ? inEffect(found) : null,
+                run.state() == RunState.CANCELLED ? inEffect(found) : null,
                 waits.each(),
                 waits.branches(),
                 reads || waits.queuedAt() == null
@@ -151,12 +151,13 @@ final class RunViews {
         return run.error() != null && Cancellations.isReason(run.error());
     }
 
-    /** Returns what stays in effect if a run ends without compensating; null if nothing does. */
+    /** Returns what stays in effect if a run is cancelled; null if nothing does. */
     @Nullable
     InEffect inEffect(RunWithSteps found) {
-        var effects = Undo.unreversed(found.steps()).stream()
-                .filter(step -> StepKind.of(step).hasEffect() && !(step.outcome() instanceof Outcome.Refused))
-                .toList();
+        var effects = (isCompensated(found.run()) ? Undo.cutOff(found.steps()) : Undo.unreversed(found.steps()))
+                .stream()
+                        .filter(step -> StepKind.of(step).hasEffect() && !(step.outcome() instanceof Outcome.Refused))
+                        .toList();
         var first = effects.stream()
                 .limit(MAX_EFFECTS)
                 .map(step -> step(step, filter.missing(found.run(), step)))

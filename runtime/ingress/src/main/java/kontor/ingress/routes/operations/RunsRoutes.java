@@ -136,13 +136,27 @@ public final class RunsRoutes {
 
     private Cancelled cancel(Call call) {
         boolean undoes = call.query().choice("undo", Flag.class) == Flag.TRUE;
-        var done = operate(call, undoes ? Operation.UNDO : Operation.CANCEL);
+        var done = undoes ? undo(call) : operate(call, Operation.CANCEL);
         var left = undoes
                 ? null
                 : Futures.await(context.store().run(done.id()))
                         .map(new RunViews(new RoleFilter(context, call))::inEffect)
                         .orElse(null);
         return new Cancelled(done.id(), done.state(), left);
+    }
+
+    private Operated undo(Call call) {
+        var id = call.variable("id");
+        boolean hadBranches = branches.undo(id, call.by());
+        try {
+            return operate(call, Operation.UNDO);
+        } catch (KontorException e) {
+            // The parent may have no compensation of its own.
+            if (hadBranches && Code.WRONG_RUN_STATE.is(e.code())) {
+                return new Operated(id, RunState.CANCELLED);
+            }
+            throw e;
+        }
     }
 
     private Reply list(Call call) {
