@@ -23,6 +23,9 @@
     <module>runtime/sdk</module>
     <module>runtime/client</module>
     <module>runtime/kernel</module>
+    <module>runtime/files</module>
+    <module>runtime/tables</module>
+    <module>runtime/virtual</module>
     <module>runtime/store</module>
     <module>runtime/store-personal</module>
     <module>runtime/store-contract</module>
@@ -75,12 +78,15 @@
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <cassandra-driver.version>4.19.4</cassandra-driver.version>
     <!-- The server that tests start. -->
     <cassandra.version>5.0.9</cassandra.version>
     <aws.version>2.59.7</aws.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <assertj.version>3.27.7</assertj.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-collections.version>4.6.0</commons-collections.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -96,6 +102,7 @@
     <jackson.version>2.23.0</jackson.version>
     <japicmp.version>0.26.5</japicmp.version>
     <javapoet.version>0.22.0</javapoet.version>
+    <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -139,6 +146,21 @@
   <dependencyManagement>
     <dependencies>
       <!-- Kontor -->
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-files</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-virtual</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-vocabulary</artifactId>
@@ -297,6 +319,22 @@
         <version>${bucket4j.version}</version>
       </dependency>
 
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-collections4</artifactId>
+        <version>${commons-collections.version}</version>
+      </dependency>
+      <!-- The version that POI needs; Maven would choose an older one. -->
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
       <!-- The console -->
       <dependency>
         <groupId>org.webjars.npm</groupId>
@@ -678,6 +716,13 @@
 
   <!-- Every module has these. -->
   <dependencies>
+    <!-- Marks code as internal. It is needed neither at run time nor to compile a business. -->
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>${jetbrains-annotations.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

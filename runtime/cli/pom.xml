@@ -27,24 +27,6 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
-    <!-- Reads and writes the tables of import and export. -->
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.poi</groupId>
-      <artifactId>poi-ooxml</artifactId>
-    </dependency>
-    <!-- POI logs through Log4j's API. -->
-    <dependency>
-      <groupId>org.apache.logging.log4j</groupId>
-      <artifactId>log4j-to-slf4j</artifactId>
-    </dependency>
     <!-- For `kontor dev`: the class path of a business's project. -->
     <dependency>
       <groupId>eu.maveniverse.maven.mima</groupId>
@@ -57,6 +39,10 @@
     <dependency>
       <groupId>eu.maveniverse.maven.mima.extensions</groupId>
       <artifactId>mmr</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-tables</artifactId>
     </dependency>
   </dependencies>
 
@@ -154,6 +140,18 @@
         <dependency>
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-tables</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -74,6 +74,23 @@
       <artifactId>kontor-examples-shop</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- The Javadoc of the SDK is built against the node's jar. -->
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>${jetbrains-annotations.version}</version>
+    </dependency>
+    <!-- The node does not use the test kit, but released programs may load its classes from the node's jar. -->
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-testkit</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -221,6 +238,13 @@
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-tables</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -60,6 +60,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-files</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-collections4</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

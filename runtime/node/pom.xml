@@ -68,22 +68,6 @@
       <groupId>kontor</groupId>
       <artifactId>kontor-connectors</artifactId>
     </dependency>
-    <!-- A backtest and a forecast run on the virtual node of rehearsals, which needs no test framework. -->
-    <dependency>
-      <groupId>kontor</groupId>
-      <artifactId>kontor-testkit</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Detects the encoding of a file. -->
-    <dependency>
-      <groupId>com.ibm.icu</groupId>
-      <artifactId>icu4j</artifactId>
-    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -115,6 +99,10 @@
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-sender-jdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-virtual</artifactId>
     </dependency>
   </dependencies>
 
@@ -264,6 +252,11 @@
         <dependency>
           <groupId>org.yaml</groupId>
           <artifactId>snakeyaml</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -48,5 +48,9 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-files</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -49,6 +49,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Optional, because its classes are copied into this jar, which has always had them. -->
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-virtual</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>
@@ -71,6 +77,26 @@
                   <version>${project.version}</version>
                 </path>
               </annotationProcessorPaths>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>virtual-node</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.outputDirectory}">
+                  <fileset dir="${project.basedir}/../virtual/target/classes" />
+                </copy>
+              </target>
             </configuration>
           </execution>
         </executions>

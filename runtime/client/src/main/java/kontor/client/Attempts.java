@@ -25,14 +25,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.client.CallFailedException.Problem;
+import kontor.sdk.spi.Backoff;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The attempts of one call. Every request is a read or has an idempotency key, so repeating it is always safe. */
 final class Attempts {
     private static final Set<Integer> PASSING = Set.of(408, 425, 429, 502, 503, 504);
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LONGEST_PAUSE_MILLIS = 5_000;
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 5_000);
 
     /** A node holds a request for this long while its runs go on. Proxies end idle connections after a minute. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
@@ -134,8 +135,7 @@ final class Attempts {
         cause = failure;
         status = 0;
         last = address + ": " + failure;
-        var causes = Stream.iterate(failure, one -> one != null, Throwable::getCause);
-        if (!(failure instanceof IOException) || causes.anyMatch(CertificateException.class::isInstance)) {
+        if (!(failure instanceof IOException) || Causes.find(failure, CertificateException.class) != null) {
             throw unanswered("failed");
         }
     }
@@ -214,9 +214,11 @@ final class Attempts {
 
     // Chance spreads the clients that lost the same node at the same moment.
     private void pause(Duration asked) throws InterruptedException {
-        long most = Math.min(FIRST_PAUSE_MILLIS << Math.min(failures++, 10), LONGEST_PAUSE_MILLIS);
+        long most = BACKOFF.pause(++failures).toMillis();
         var own = Duration.ofMillis(
-                status == 202 ? FIRST_PAUSE_MILLIS : ThreadLocalRandom.current().nextLong(most / 2, most));
+                status == 202
+                        ? BACKOFF.first().toMillis()
+                        : ThreadLocalRandom.current().nextLong(most / 2, most));
         var pause = asked.compareTo(own) > 0 ? asked : own;
         if (pause.compareTo(left()) >= 0) {
             throw unanswered("has no outcome within " + nodes.patience.toMillis() + " ms");

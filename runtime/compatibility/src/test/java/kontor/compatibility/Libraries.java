@@ -17,6 +17,8 @@ import kontor.ingress.Ingress;
 import kontor.kernel.Limits;
 import kontor.node.KontorNode;
 import kontor.node.Main;
+import kontor.node.text.TextInput;
+import kontor.node.transfer.ImportFile;
 import kontor.pekko.Routed;
 import kontor.sdk.Business;
 import kontor.store.cassandra.CassandraStore;
@@ -33,6 +35,8 @@ record Libraries(List<Path> jars) {
     private static final List<Class<?>> MEMBERS = List.of(
             Business.class,
             Limits.class,
+            TextInput.class,
+            ImportFile.class,
             Rehearsal.class,
             KontorClient.class,
             JournalStore.class,

@@ -3,7 +3,9 @@
  * with {@link KeysConnector}, the smallest implementation of {@link kontor.kernel.port.Connector};
  * {@code docs/internals/connectors.md} explains how to add one.
  */
+@PublicApi
 @NullMarked
 package kontor.connectors;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

@@ -48,11 +48,15 @@ class ArchitectureTest {
             Map.entry("kontor.sdk", List.of()),
             Map.entry("kontor.client", List.of("kontor.sdk")),
             Map.entry("kontor.kernel", List.of("kontor.sdk")),
-            Map.entry("kontor.store", List.of("kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.files", List.of()),
+            Map.entry("kontor.node.text", List.of("kontor.sdk")),
+            Map.entry("kontor.node.workbook", List.of("kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.virtual", List.of("kontor.kernel", "kontor.sdk", "kontor.testkit.virtual")),
+            Map.entry("kontor.store", List.of("kontor.files", "kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.pekko", List.of("kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.ingress", List.of("kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.connectors", List.of("kontor.kernel", "kontor.sdk")),
-            Map.entry("kontor.testkit", List.of("kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.ingress", List.of("kontor.node.transfer", "kontor.files", "kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.connectors", List.of("kontor.files", "kontor.kernel", "kontor.sdk")),
+            Map.entry("kontor.testkit", List.of("kontor.virtual", "kontor.kernel", "kontor.sdk")),
             Map.entry("kontor.examples", List.of("kontor.sdk")),
             Map.entry("kontor.node", List.of("kontor")));
 
@@ -186,7 +190,7 @@ class ArchitectureTest {
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                 .filter(ArchitectureTest::asksForKindOfStore)
                 .map(access -> access.getOriginOwner().getSimpleName());
-        assertThat(askers).containsOnly("ForwardingStore", "PersonalStore", "OverviewRoutes");
+        assertThat(askers).containsOnly("StoreLayer", "OverviewRoutes");
     }
 
     private static boolean asksForKindOfStore(JavaAccess<?> access) {

@@ -11,8 +11,8 @@ import kontor.ingress.server.IoWatchdog;
 import kontor.ingress.server.RequestHandler;
 import kontor.ingress.server.StartingHandler;
 import kontor.ingress.server.WebServers;
-import kontor.kernel.guard.Thrown;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 
 /**
@@ -49,7 +49,7 @@ public final class HttpPort implements AutoCloseable {
             throw new KontorException(
                     Code.HTTP_PORT_TAKEN,
                     "cannot listen on " + settings.host() + ":" + settings.port() + ": "
-                            + Thrown.causes(e).toList().getLast().getMessage()
+                            + Causes.root(e).getMessage()
                             + "; stop what uses the port, or choose another one (KONTOR_HTTP_PORT)",
                     e);
         }

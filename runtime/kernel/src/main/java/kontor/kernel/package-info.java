@@ -19,7 +19,9 @@
  *   <li>Checks of a business: {@link kontor.kernel.lint}, {@link kontor.kernel.release}, {@link kontor.kernel.access}.
  * </ol>
  */
+@PublicApi
 @NullMarked
 package kontor.kernel;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

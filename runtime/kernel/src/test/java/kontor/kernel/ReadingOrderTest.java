@@ -104,7 +104,7 @@ class ReadingOrderTest {
             port.Write > shard.ShardRecord
             port.WriteSizes > run.RunRecord run.StepRecord shard.ShardEvent shard.ShardRecord
             run.DryRun > shard.EachPage shard.ShardSnapshot
-            run.EachLevels > shard.EachPage
+            run.replay.EachLevels > shard.EachPage
             run.OpenRun > shard.EachPage shard.ShardSnapshot
             run.RunHost > shard.EachPage shard.ShardSnapshot
             run.RunTrace > shard.EachPage
@@ -223,7 +223,8 @@ class ReadingOrderTest {
     }
 
     private static String packageOf(String file) {
-        return file.substring(0, Math.max(0, file.lastIndexOf('.')));
+        // A subpackage belongs to the layer of its parent.
+        return file.substring(0, Math.max(0, file.indexOf('.')));
     }
 
     private static Set<String> words(String text) {

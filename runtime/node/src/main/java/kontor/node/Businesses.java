@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.guard.Fence;
 import kontor.kernel.guard.Guard;
-import kontor.kernel.guard.Thrown;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.lint.OutsideCall;
 import kontor.kernel.lint.OutsideScan;
@@ -31,6 +30,7 @@ import kontor.node.jars.JarLayout;
 import kontor.pekko.PlatformWorkers;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +148,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     }
 
     private static @Nullable String absentClass(Throwable failure) {
-        return Thrown.causes(failure)
+        return Causes.of(failure)
                 .filter(one -> one instanceof NoClassDefFoundError || one instanceof TypeNotPresentException)
                 .map(one -> one.getCause() instanceof ClassNotFoundException absent ? absent.getMessage() : null)
                 .filter(Objects::nonNull)

@@ -28,8 +28,8 @@ final class Delegation {
     private static final Set<String> SLF4J =
             Set.of("org/slf4j", "org/slf4j/spi", "org/slf4j/helpers", "org/slf4j/event");
 
-    /** The node's copy serves backtests. It lacks the test frameworks, which a release's own copy finds in its jars. */
-    private static final String TESTKIT = "kontor/testkit/";
+    /** The node's copy lacks the test frameworks, which a release's own copy finds in its jars. */
+    private static final List<String> TESTKIT = List.of("kontor/testkit/", "kontor/virtual/");
 
     private final ClassSources own;
     private final List<String> shared =
@@ -69,7 +69,7 @@ final class Delegation {
         }
         for (var prefix : shared) {
             if (file.startsWith(prefix)) {
-                return !file.startsWith(TESTKIT);
+                return TESTKIT.stream().noneMatch(file::startsWith);
             }
         }
         return false;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import javax.management.NotificationEmitter;
 import kontor.kernel.guard.Brake;
+import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,8 +25,7 @@ public final class HeapWatch {
     /** A heap that grows by less than this part of its size between two looks is large, but is not being filled. */
     private static final int GROWTH = 500;
 
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LAST_PAUSE = Duration.ofMinutes(5);
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
     private static final long MEGABYTE = 1 << 20;
 
     private final MemoryPoolMXBean old;
@@ -67,7 +67,7 @@ public final class HeapWatch {
 
     private void brakeWhileFull() throws InterruptedException {
         var runtime = Runtime.getRuntime();
-        var pause = FIRST_PAUSE;
+        int looks = 1;
         long earlier = 0;
         while (isFullOfLiveObjects()) {
             long used = runtime.totalMemory() - runtime.freeMemory();
@@ -77,13 +77,13 @@ public final class HeapWatch {
                                 .formatted(Code.HEAP_FULL, runtime.maxMemory() / MEGABYTE);
                 Brake.beginShortage(message);
                 LOG.warn(message);
-                pause = FIRST_PAUSE;
+                looks = 1;
             } else {
                 Brake.endShortage();
-                pause = pause.compareTo(LAST_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+                looks++;
             }
             earlier = used;
-            Thread.sleep(pause);
+            Thread.sleep(BACKOFF.pause(looks));
         }
         Brake.endShortage();
     }

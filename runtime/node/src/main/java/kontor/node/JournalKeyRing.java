@@ -1,17 +1,15 @@
 package kontor.node;
 
-import static kontor.kernel.port.Futures.await;
-
 import kontor.ingress.access.Keys;
 import kontor.kernel.access.KeyRing;
 import kontor.kernel.access.KeyRingStore;
-import kontor.kernel.message.Wire;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.Journals;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class JournalKeyRing implements KeyRingStore {
     private static final Logger LOG = LoggerFactory.getLogger(JournalKeyRing.class);
-    private static final String NAME = "kontor|keys";
 
     /** This many versions are retained, so that a slow node finds its sequence number taken. */
     private static final int RETAINED_VERSIONS = 16;
@@ -48,25 +45,20 @@ public final class JournalKeyRing implements KeyRingStore {
 
     @Override
     public Version read(Version known) {
-        // On Cassandra a very late write can lower the highest number, so the versions after it are read, too.
-        long from = Math.max(known.number() + 1, await(journal.highest(NAME)));
-        var later = await(journal.read(NAME, from, Long.MAX_VALUE, 2 * RETAINED_VERSIONS));
-        if (later.isEmpty()) {
-            return known;
-        }
-        var last = later.getLast();
-        return new Version(last.sequence(), Wire.read(last.payload().bytes(), KeyRing.class));
+        return versions()
+                .newerThan(known.number())
+                .map(last -> new Version(last.number(), last.value()))
+                .orElse(known);
     }
 
     @Override
     public boolean replace(Version before, KeyRing next) {
         long number = before.number() + 1;
-        if (!Journals.tryAppend(journal, NAME, number, Wire.write(next, KeyRing.class))) {
+        if (!versions().tryWrite(number, next)) {
             return false;
         }
         // The sequence number may have been free only because that version was deleted long ago.
-        if (!await(journal.read(NAME, number + RETAINED_VERSIONS, Long.MAX_VALUE, 1))
-                .isEmpty()) {
+        if (versions().newerThan(number + RETAINED_VERSIONS - 1).isPresent()) {
             return false;
         }
         if (number > RETAINED_VERSIONS) {
@@ -77,9 +69,13 @@ public final class JournalKeyRing implements KeyRingStore {
 
     private void deleteUpTo(long number) {
         try {
-            await(journal.delete(NAME, number));
+            versions().deleteUpTo(number);
         } catch (KontorException e) {
             LOG.info("old versions of the keys will be deleted with the next change: {}", e.toString());
         }
+    }
+
+    private DocumentVersions<KeyRing> versions() {
+        return new DocumentVersions<>(journal, JournalName.KEYS, KeyRing.class);
     }
 }

@@ -140,7 +140,7 @@ public final class KontorNode implements AutoCloseable {
             var pekko = PekkoNode.start(
                     entry.joining(),
                     deployments.live(),
-                    parts.files().watching(store, deployments.live()::get),
+                    StoreChain.forShards(store, parts.files(), deployments.live()::get),
                     connectors(config, deployments, embedder, parts, signatures),
                     meters,
                     series,

@@ -3,7 +3,6 @@ package kontor.node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
@@ -34,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import kontor.kernel.lint.ClassFiles;
 import kontor.sdk.Rule;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +46,8 @@ final class MissingClasses {
     private final ReleaseClassLoader loader;
     private final Set<String> businesses = new LinkedHashSet<>();
     private final Map<String, Optional<Type>> types = new HashMap<>();
+    private final ClassFiles files = new ClassFiles(this::read);
+    private final Set<String> inOwnJars = new HashSet<>();
     private final Set<String> needed = new HashSet<>();
     private final Set<String> instantiated = new LinkedHashSet<>();
     private final Set<String> invoked = new HashSet<>();
@@ -256,18 +258,25 @@ final class MissingClasses {
 
     /** Returns a class of the release's jars. */
     private Optional<Type> type(String name) {
-        return types.computeIfAbsent(name, _ -> {
-            try {
-                return Optional.ofNullable(loader.source(name)).map(source -> {
-                    var model = ClassFile.of().parse(source.bytes());
-                    return new Type(name, model, source.isOwn() && (isOfBusiness(name) || !probes(model)));
-                });
-            } catch (IllegalArgumentException | SecurityException unreadable) {
-                return Optional.empty();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+        return types.computeIfAbsent(
+                name,
+                _ -> Optional.ofNullable(files.readableType(name))
+                        .map(model -> new Type(
+                                name, model, inOwnJars.contains(name) && (isOfBusiness(name) || !probes(model)))));
+    }
+
+    private byte @Nullable [] read(String name) {
+        try {
+            var source = loader.source(name);
+            if (source != null && source.isOwn()) {
+                inOwnJars.add(name);
             }
-        });
+            return source == null ? null : source.bytes();
+        } catch (SecurityException unreadable) {
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private boolean isOfBusiness(String name) {

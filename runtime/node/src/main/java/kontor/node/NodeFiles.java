@@ -14,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.file.ServedFiles;
-import kontor.kernel.model.Model;
 import kontor.kernel.personal.PendingErasure;
 import kontor.node.config.FilesSection;
 import kontor.node.config.NodeConfig;
@@ -27,8 +26,6 @@ import kontor.store.content.FileMirror;
 import kontor.store.content.FileSettings;
 import kontor.store.content.FileSweep;
 import kontor.store.content.PlacedFiles;
-import kontor.store.content.ReferringWrites;
-import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
 import kontor.store.spi.BackupTarget;
 import kontor.store.spi.Mirror;
@@ -99,15 +96,15 @@ final class NodeFiles implements AutoCloseable {
         return files;
     }
 
-    /** Returns the store that shards are to use. */
-    JournalStore watching(JournalStore store, Supplier<Model> model) {
-        var used = open;
-        return used == null ? store : ReferringWrites.around(store, used.files, model, () -> awaitForgetting(used));
+    /** Returns the open files; empty if the node has no file storage. */
+    Optional<PlacedFiles> placed() {
+        return Optional.ofNullable(open).map(Open::files);
     }
 
-    // The key is destroyed, so a place that is away must not hold up the erasure.
-    private List<PendingErasure> awaitForgetting(Open used) {
-        if (!used.files.areUsed()) {
+    /** Deletes the files of an erased person, and returns what is left. The key is destroyed, so an unreachable storage must not hold it up. */
+    List<PendingErasure> awaitForgetting() {
+        var used = open;
+        if (used == null || !used.files.areUsed()) {
             return List.of();
         }
         Runnable deleting = () -> {

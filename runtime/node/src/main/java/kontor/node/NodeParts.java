@@ -46,7 +46,7 @@ record NodeParts(
         var ownership = new StorageOwnership(config);
         opened.push(ownership::close);
         var files = new NodeFiles(config, links::address, ownership);
-        var store = OpenStore.ofNode(config, meters, files, ownership);
+        var store = StoreChain.open(config, meters, files, ownership);
         opened.push(store::close);
         awaitContact(config, store);
         var presence = NodePresence.announce(store);

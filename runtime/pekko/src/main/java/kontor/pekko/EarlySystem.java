@@ -1,8 +1,8 @@
 package kontor.pekko;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import kontor.kernel.port.Futures;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -19,11 +19,7 @@ public final class EarlySystem {
 
     /** Waits until it has started, and fails as its start has. */
     ActorSystem<Void> await() {
-        try {
-            return system.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Futures.await(system);
     }
 
     /** Ends it once it has started, for a node whose start has failed. */

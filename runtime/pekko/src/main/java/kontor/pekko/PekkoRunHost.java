@@ -323,9 +323,9 @@ final class PekkoRunHost implements RunHost {
     }
 
     private CompletionStage<EntityAnswer> answerTo(EntityRequest request) {
-        var call = new EntityCall(node, model, request);
+        var call = new EntityCall(node, model, localShard, request);
         if (localShard.incarnation().contains(request.id())) {
-            return call.inside(localShard);
+            return call.inside();
         }
         awaitDurable();
         return call.elsewhere();

@@ -1,6 +1,7 @@
 package kontor.sdk;
 
 import java.time.Duration;
+import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 
 /**
@@ -33,7 +34,6 @@ public record Retry(int attempts, Duration first, Duration longest) {
 
     /** Returns the pause after this many failures, without jitter. */
     public Duration pause(int failures) {
-        var doubled = first.multipliedBy(1L << Math.min(Math.max(failures - 1, 0), 30));
-        return doubled.compareTo(longest) > 0 ? longest : doubled;
+        return new Backoff(first, longest).pause(failures);
     }
 }

@@ -15,6 +15,7 @@ import kontor.kernel.run.Provisions;
 import kontor.kernel.run.StepKind;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness.Call;
+import kontor.virtual.DefaultAnswers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ public final class OutsideWorld implements Outside {
     private final Map<String, Integer> counts = new HashMap<>();
     private final List<Call> calls = new ArrayList<>();
     private final List<Execution> executed = new ArrayList<>();
-    private final RateCounter rates = new RateCounter();
+    private final DefaultAnswers defaults = new DefaultAnswers();
     private Supplier<Instant> time = () -> Rehearsal.START;
 
     /** The outside world's answer to an operation. */
@@ -125,6 +126,6 @@ public final class OutsideWorld implements Outside {
         if (connector != null) {
             return connector.call(call.operation(), call.request(), call.key());
         }
-        return name.equals("rates.take") ? rates.take(call, time.get()) : DefaultAnswers.to(call);
+        return defaults.to(call, time.get());
     }
 }

@@ -27,6 +27,7 @@ import kontor.sdk.StoredFile;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
+import kontor.virtual.DefaultAnswers;
 import org.jspecify.annotations.Nullable;
 
 /**

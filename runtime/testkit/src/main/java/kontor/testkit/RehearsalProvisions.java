@@ -10,6 +10,7 @@ import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
 import kontor.kernel.run.Provisions;
+import kontor.virtual.RehearsalFiles;
 
 /** The settings, secrets, databases and files of a rehearsal. Its resources live for one playthrough. */
 final class RehearsalProvisions {

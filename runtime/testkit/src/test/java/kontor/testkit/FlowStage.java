@@ -34,6 +34,7 @@ import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
 import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
+import kontor.virtual.DefaultAnswers;
 
 /** A node with an operator, and a partner that can be down, refuses what is "bad", and takes each idempotency key once. */
 final class FlowStage {
@@ -117,7 +118,7 @@ final class FlowStage {
 
     private JsonNode partner(Witness.Call call) throws IOException {
         if (call.connector().equals("email")) {
-            return DefaultAnswers.to(call);
+            return new DefaultAnswers().to(call, Rehearsal.START);
         }
         // A connector that spends money goes by its attempt, which must be as stable as the key.
         var step = CallAttempt.CURRENT.get().doubt().step();

@@ -4,7 +4,9 @@
  *
  * <p>It knows the sdk only by the names of its types, because the sdk itself is compiled with it.
  */
+@ApiStatus.Internal
 @NullMarked
 package kontor.vocabulary;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -3,13 +3,17 @@ package kontor.node.cli;
 import java.nio.file.Path;
 import java.time.Instant;
 import kontor.kernel.model.Json;
-import kontor.node.cli.BackupSource.Destination;
-import kontor.node.cli.BackupSource.Snapshot;
-import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TimeFormat;
 import kontor.node.config.NodeConfig;
+import kontor.node.restore.ArchiveRestoration;
+import kontor.node.restore.BackupSource;
+import kontor.node.restore.BackupSource.Destination;
+import kontor.node.restore.BackupSource.Snapshot;
+import kontor.node.restore.Restoration;
+import kontor.node.restore.Restoration.OnDamage;
+import kontor.node.restore.SnapshotRestoration;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -135,11 +139,12 @@ final class BackupCommand extends BaseCommand {
                 BackupSource.of(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
         var result = ScratchFolder.use(config, scratch -> switch (source) {
             case Snapshot snapshot ->
-                new SnapshotRestoration(config, snapshot, scratch, OnDamage.REFUSE, err()).rehearse();
+                new SnapshotRestoration(config, snapshot, scratch, OnDamage.REFUSE, new ShownRestore(err())).rehearse();
             case Destination(var place) ->
                 ArchiveRestoration.applies(config, place, null)
-                        ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse()
-                        : new Restoration(config, place, scratch, OnDamage.REFUSE, err()).rehearse();
+                        ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, new ShownRestore(err()))
+                                .rehearse()
+                        : new Restoration(config, place, scratch, OnDamage.REFUSE, new ShownRestore(err())).rehearse();
         });
         var problems = result.problems();
         var moment = result.restored().moment();

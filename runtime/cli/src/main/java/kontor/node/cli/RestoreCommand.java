@@ -6,12 +6,18 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import kontor.kernel.model.Json;
-import kontor.node.cli.BackupSource.Destination;
-import kontor.node.cli.BackupSource.Snapshot;
-import kontor.node.cli.Restoration.OnDamage;
 import kontor.node.cli.terminal.MomentConverter;
 import kontor.node.cli.terminal.Text;
 import kontor.node.config.NodeConfig;
+import kontor.node.restore.ArchiveRestoration;
+import kontor.node.restore.BackupSource;
+import kontor.node.restore.BackupSource.Destination;
+import kontor.node.restore.BackupSource.Snapshot;
+import kontor.node.restore.Restoration;
+import kontor.node.restore.Restoration.OnDamage;
+import kontor.node.restore.RestoreFolder;
+import kontor.node.restore.RestoredParts;
+import kontor.node.restore.SnapshotRestoration;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.place.Place;
@@ -97,8 +103,8 @@ final class RestoreCommand extends BaseCommand {
                 Set.of(),
                 "an archive",
                 work -> archived
-                        ? new ArchiveRestoration(config, place, work, onDamage(), err()).restore(at)
-                        : new Restoration(config, place, work, onDamage(), err()).restore(at));
+                        ? new ArchiveRestoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at)
+                        : new Restoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at));
     }
 
     // A snapshot has no keys, so their folder may be in the data folder already.
@@ -112,7 +118,8 @@ final class RestoreCommand extends BaseCommand {
                 config,
                 keys.orElse(Set.of()),
                 "a snapshot",
-                work -> new SnapshotRestoration(config, snapshot, work, onDamage(), err()).restore(at));
+                work -> new SnapshotRestoration(config, snapshot, work, onDamage(), new ShownRestore(err()))
+                        .restore(at));
     }
 
     private int restoreFolder(
@@ -130,7 +137,8 @@ final class RestoreCommand extends BaseCommand {
 
     private int restoreShared(NodeConfig config, Place place) {
         var result = ScratchFolder.use(
-                config, work -> new ArchiveRestoration(config, place, work, onDamage(), err()).restore(at));
+                config,
+                work -> new ArchiveRestoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at));
         requireAccepted(result, "no node starts on " + config.store().place() + "; drop it, and");
         print(config.store().place(), result, "an archive");
         return ExitCode.OK;

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import kontor.kernel.guard.Thrown;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.apache.maven.model.Model;
 import org.apache.maven.model.Resource;
@@ -76,7 +76,7 @@ final class ProjectReader {
     }
 
     private static String rootMessage(Throwable failure) {
-        return String.valueOf(Thrown.causes(failure).toList().getLast().getMessage());
+        return String.valueOf(Causes.root(failure).getMessage());
     }
 
     private Project project() throws RepositoryException {

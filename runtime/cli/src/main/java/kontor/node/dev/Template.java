@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import kontor.files.FileLookup;
 import kontor.node.internal.Folders;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

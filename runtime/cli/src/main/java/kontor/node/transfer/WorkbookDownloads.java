@@ -6,12 +6,15 @@ import java.util.Iterator;
 import kontor.ingress.WorkbookWriter;
 import kontor.kernel.model.Shape;
 
-/** Gives a node's downloads the {@link WorkbookExport} of the command line. */
+/**
+ * Writes a download with a {@link WorkbookExport}.
+ *
+ * @deprecated The node uses {@link WorkbookExport} directly.
+ */
+@Deprecated
 public final class WorkbookDownloads implements WorkbookWriter {
     @Override
     public void write(String name, Shape.Struct shape, Iterator<JsonNode> rows, OutputStream out) {
-        var workbook = new WorkbookExport(out, new NounFields(name, shape));
-        rows.forEachRemaining(workbook::write);
-        workbook.finish();
+        WorkbookExport.writeAll(name, shape, rows, out);
     }
 }

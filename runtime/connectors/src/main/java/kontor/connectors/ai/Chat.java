@@ -147,7 +147,7 @@ final class Chat {
         } catch (TimeoutException e) {
             throw errors.retryable("has not answered within " + timeout.toMillis() + " ms (ai.timeout)");
         } catch (ExecutionException e) {
-            billed.addReportedIn(step, body.get());
+            billed.addReportedIn(step, Objects.requireNonNull(body.get()));
             if (strict != null && ModelErrors.refusesSchema(e.getCause())) {
                 refusedSchemas.add(new ModelSchema(served.name(), strict));
             } else if (!responses.follow(question, served, e.getCause()) && !limits.rename(served, e.getCause())) {

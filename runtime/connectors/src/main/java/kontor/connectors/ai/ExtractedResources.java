@@ -3,15 +3,13 @@ package kontor.connectors.ai;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URL;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
+import kontor.files.AtomicFiles;
 
 /**
  * Extracts resources from a jar for native code that can only read files. They are extracted once per version: the folder is
@@ -67,16 +65,12 @@ final class ExtractedResources {
         if (Files.exists(file) && Files.size(file) == entry.size()) {
             return;
         }
-        var part = Files.createTempFile(file.getParent(), "part", ".tmp");
-        try (var in = entry.url().openStream()) {
-            Files.copy(in, part, StandardCopyOption.REPLACE_EXISTING);
-            // Otherwise a power cut could leave a file of the right size, which is never written again.
-            try (var written = FileChannel.open(part, StandardOpenOption.WRITE)) {
-                written.force(true);
+        // Synced, or a power cut could leave a file of the right size, which is never written again.
+        AtomicFiles.replace(file, part -> {
+            try (var in = entry.url().openStream();
+                    var out = Files.newOutputStream(part)) {
+                in.transferTo(out);
             }
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        });
     }
 }

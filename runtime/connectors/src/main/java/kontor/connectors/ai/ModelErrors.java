@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.util.regex.Pattern;
 import kontor.connectors.ai.AiSettings.Provider;
 import kontor.connectors.ai.AiSettings.Served;
-import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +45,11 @@ final class ModelErrors {
         if (failure instanceof ContentFilteredException) {
             return refusal(failure.getMessage());
         }
-        var http = find(failure, HttpException.class);
+        var http = Causes.find(failure, HttpException.class);
         if (http != null) {
             return http(http);
         }
-        var io = find(failure, IOException.class);
+        var io = Causes.find(failure, IOException.class);
         return io == null || io instanceof JsonProcessingException
                 ? retryable("gives no usable answer: " + clean(reason(failure)))
                 : retryable("cannot be reached: " + clean(reason(io)));
@@ -91,7 +91,7 @@ final class ModelErrors {
 
     /** Whether the provider cannot enforce the request's schema. Not all of the providers' limits are published. */
     static boolean refusesSchema(@Nullable Throwable failure) {
-        var http = find(failure, HttpException.class);
+        var http = Causes.find(failure, HttpException.class);
         return http != null
                 && http.statusCode() == BAD_REQUEST
                 && SCHEMA_REFUSED.matcher(reason(http)).find();
@@ -207,16 +207,5 @@ final class ModelErrors {
         var line = text.replaceAll("\\s+", " ").strip();
         var safe = provider.key() == null ? line : line.replace(provider.key(), "***");
         return safe.length() <= MAX_EXCERPT ? safe : safe.substring(0, MAX_EXCERPT) + "...";
-    }
-
-    /** Returns the first of a failure and its causes that has a type; null if none has. */
-    static <T extends Throwable> @Nullable T find(@Nullable Throwable failure, Class<T> type) {
-        return failure == null
-                ? null
-                : Thrown.causes(failure)
-                        .filter(type::isInstance)
-                        .map(type::cast)
-                        .findFirst()
-                        .orElse(null);
     }
 }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.connectors.ai.Reply.Stop;
 import kontor.kernel.model.Json;
+import kontor.sdk.spi.Causes;
 import org.jspecify.annotations.Nullable;
 
 /** OpenAI's Responses API, for the turns of agents: in chat completions, its models cannot both reason and call tools. */
@@ -37,7 +38,7 @@ final class ResponsesApi {
 
     /** Notes a model for which a router passes OpenAI's referral on. Returns whether to repeat the request. */
     boolean follow(ModelRequest question, Served served, @Nullable Throwable failure) {
-        var refusal = ModelErrors.find(failure, HttpException.class);
+        var refusal = Causes.find(failure, HttpException.class);
         return question.dialogue() != null
                 && refusal != null
                 && refusal.statusCode() == 400

@@ -8,6 +8,7 @@ import kontor.connectors.ai.AiSettings.Provider.Kind;
 import kontor.connectors.ai.AiSettings.Provider.Limit;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.connectors.ai.Reply.Stop;
+import kontor.sdk.spi.Causes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,7 @@ final class TokenLimits {
 
     /** Switches to the other name if the server has rejected this one. Returns whether to repeat the request. */
     boolean rename(Served served, @Nullable Throwable failure) {
-        var http = ModelErrors.find(failure, HttpException.class);
+        var http = Causes.find(failure, HttpException.class);
         return http != null
                 && (http.statusCode() == 400 || http.statusCode() == 422)
                 && provider.limit() == Limit.AUTO

@@ -2,12 +2,12 @@ package kontor.connectors.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.kernel.model.Json;
+import org.apache.commons.collections4.map.LRUMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +31,7 @@ final class StripeSandbox {
     private int payments;
 
     private static <V> Map<String, V> boundedMap() {
-        return new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > MAX_ENTRIES;
-            }
-        };
+        return new LRUMap<>(MAX_ENTRIES, 16);
     }
 
     synchronized int payments() {

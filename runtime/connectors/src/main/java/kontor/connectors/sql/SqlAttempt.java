@@ -11,6 +11,7 @@ import kontor.kernel.sql.Dialect;
 import kontor.kernel.sql.SessionReset;
 import kontor.kernel.sql.SqlSession;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Backoff;
 
 /**
  * One attempt of a step on a data source. It repeats its work after a collision or the loss of its connection, and stops
@@ -19,7 +20,7 @@ import kontor.sdk.KontorException;
 final class SqlAttempt {
     private static final int MAX_CONFLICTS = 10;
     private static final int MAX_LOSSES = 2;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
+    private static final Backoff BACKOFF = Backoff.ofMillis(5, 10_000);
 
     /** A stopped statement or a commit has this long to end. It is shorter than the grace of a step's body. */
     private static final Duration GRACE = Duration.ofSeconds(3);
@@ -59,7 +60,7 @@ final class SqlAttempt {
                     throw e;
                 }
             }
-            long longest = FIRST_PAUSE.toMillis() << conflicts;
+            long longest = BACKOFF.pause(conflicts + 1).toMillis();
             Thread.sleep(ThreadLocalRandom.current().nextLong(longest / 2, longest));
         }
     }

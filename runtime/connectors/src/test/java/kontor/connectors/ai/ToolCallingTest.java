@@ -192,7 +192,7 @@ class ToolCallingTest {
         assertThat(failures.getLast())
                 .isInstanceOfSatisfying(
                         KontorException.class, e -> assertThat(e.code()).isEqualTo("KON-4135"));
-        catchThrowable(() -> connector.call("turn", request, "run-2/2"));
+        var _ = catchThrowable(() -> connector.call("turn", request, "run-2/2"));
         assertThat(SERVER.getAllServeEvents())
                 .as("another run has its own budget")
                 .hasSizeGreaterThan(3);

@@ -8,7 +8,9 @@
  * {@code subject_types_supported} or {@code token_type}. The rest are bounded calls, the vendors' claims and the causes
  * of refusals. {@code CertifiedProviderTest} holds the flow to the standard.
  */
+@PublicApi
 @NullMarked
 package kontor.ingress.access;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

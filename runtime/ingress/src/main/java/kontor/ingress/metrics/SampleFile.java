@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.files.AtomicFiles;
 import kontor.ingress.metrics.Sampler.Sample;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,13 +113,7 @@ final class SampleFile {
     private void replace(List<Sample> samples) throws IOException {
         var text = new StringBuilder(HEADER).append('\n');
         samples.forEach(sample -> text.append(line(sample)));
-        var fresh = folder.resolve(file.getFileName() + ".new");
-        try {
-            Files.writeString(fresh, text);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(fresh);
-        }
+        AtomicFiles.replaceUnsynced(file, part -> Files.writeString(part, text));
         lines = samples.size();
     }
 

@@ -27,9 +27,9 @@ import kontor.ingress.http.Route;
 import kontor.ingress.http.Router;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.metrics.PrometheusMetrics;
-import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.TraceContext;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -122,7 +122,7 @@ public final class RequestHandler implements Filter {
         }
 
         private static String reason(Exception failure) {
-            var ended = Thrown.causes(failure)
+            var ended = Causes.of(failure)
                     .anyMatch(cause -> cause instanceof IOException
                             || cause instanceof CloseConnectionException
                             || cause instanceof DataReader.InsufficientDataAvailableException);

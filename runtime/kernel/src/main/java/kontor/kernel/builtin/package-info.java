@@ -6,7 +6,9 @@
  * rule's fingerprint. Changing one blocks the runs that an upgrade interrupts (KON-5103), because no release retains
  * the node's earlier code.
  */
+@PublicApi
 @NullMarked
 package kontor.kernel.builtin;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,16 +1,15 @@
 package kontor.kernel.guard;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kontor.sdk.spi.Causes;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what a business's code has thrown, and where. Any method of its exception may throw in turn. */
 public final class Thrown {
     private static final int MAX_LENGTH = 2_000;
-    private static final int MAX_CAUSES = 20;
 
     private static final List<String> NOT_AUTHORS = List.of(
             "java.",
@@ -39,12 +38,7 @@ public final class Thrown {
         return describe(
                 thrown,
                 filter,
-                () -> causes(thrown).skip(1).reduce((_, inner) -> inner).orElse(null));
-    }
-
-    /** Returns an exception and its causes, which may form a cycle. */
-    public static Stream<Throwable> causes(Throwable thrown) {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+                () -> Causes.of(thrown).skip(1).reduce((_, inner) -> inner).orElse(null));
     }
 
     private static String describe(

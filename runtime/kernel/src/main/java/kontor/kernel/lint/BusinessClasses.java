@@ -1,6 +1,5 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.nio.charset.StandardCharsets;
@@ -9,17 +8,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the classes in which businesses may use the language. */
 final class BusinessClasses {
     private BusinessClasses() {}
 
     /** Returns the businesses, their nested classes, and the classes that these use. */
-    static List<ClassModel> of(Collection<? extends Class<?>> businesses, Function<String, byte @Nullable []> classes) {
+    static List<ClassModel> of(Collection<? extends Class<?>> businesses, ClassFiles classes) {
         var found = new ArrayList<ClassModel>();
         var open = businesses.stream()
                 .flatMap(BusinessClasses::withNested)
@@ -35,12 +33,12 @@ final class BusinessClasses {
             var bytes =
                     Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
                             ? null
-                            : classes.apply(name);
+                            : classes.bytes(name);
             // A library that does not refer to the sdk is not followed.
             if (bytes != null
                     && (homes.stream().anyMatch(name::startsWith)
                             || new String(bytes, StandardCharsets.ISO_8859_1).contains("kontor/sdk/"))) {
-                var type = ClassFile.of().parse(bytes);
+                var type = Objects.requireNonNull(classes.type(name));
                 found.add(type);
                 for (var entry : type.constantPool()) {
                     if (entry instanceof MemberRefEntry member

@@ -47,8 +47,9 @@ public final class BusinessCode {
             Function<String, byte @Nullable []> classes) {
         this.wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
-        this.facts = new RuleFacts(new RuleCode(classes), wires);
-        var own = BusinessClasses.of(businesses, classes);
+        var files = new ClassFiles(classes);
+        this.facts = new RuleFacts(new RuleCode(files), wires);
+        var own = BusinessClasses.of(businesses, files);
         this.needs = NeedScan.of(
                 own,
                 businesses.stream()

@@ -1,6 +1,5 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,11 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The classes of a release, its libraries too. Each is read when it is first asked for, and only once. */
+/** The hierarchy and the methods of the classes of a release, its libraries too. */
 final class ClassIndex {
     /** The JDK, the sdk, generated words, and loggers, whose files and sockets are no part of a rule's work. */
     private static final Pattern UNREAD = Pattern.compile("(\\[|java/|javax/|jdk/|sun/|kontor/sdk/|org/slf4j/"
@@ -23,14 +21,14 @@ final class ClassIndex {
     /** A company's packages begin with its domain, or with a single name. */
     private static final Pattern COMPANY = Pattern.compile("([a-z]{2,3}/[^/]+/|[^/]+/).*");
 
-    private final Function<String, byte @Nullable []> files;
-    private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
+    private final ClassFiles files;
+    private final Map<String, Boolean> unread = new HashMap<>();
     private final Map<String, Set<String>> supertypes = new HashMap<>();
     private final Map<MethodKey, Optional<Method>> resolved = new HashMap<>();
     private final List<String> companies = new ArrayList<>();
     private int javaVersion = Integer.MAX_VALUE;
 
-    ClassIndex(Function<String, byte @Nullable []> files, Collection<String> businesses) {
+    ClassIndex(ClassFiles files, Collection<String> businesses) {
         this.files = files;
         for (var business : businesses) {
             var company = COMPANY.matcher(business);
@@ -45,16 +43,7 @@ final class ClassIndex {
     /** Returns null for a class that is missing, damaged, or not to be read. */
     @Nullable
     ClassModel type(String name) {
-        return parsed.computeIfAbsent(name, this::parse).orElse(null);
-    }
-
-    private Optional<ClassModel> parse(String name) {
-        try {
-            return Optional.ofNullable(UNREAD.matcher(name).matches() ? null : files.apply(name))
-                    .map(ClassFile.of()::parse);
-        } catch (IllegalArgumentException notAClassFile) {
-            return Optional.empty();
-        }
+        return unread.computeIfAbsent(name, UNREAD.asMatchPredicate()::test) ? null : files.readableType(name);
     }
 
     /**

@@ -27,8 +27,8 @@ public final class OutsideScan {
     public OutsideScan(
             Collection<? extends Class<? extends Business>> businesses, Function<String, byte @Nullable []> files) {
         var authors = businesses.stream().filter(type -> type != BuiltIn.class).toList();
-        this.classes =
-                new ClassIndex(files, authors.stream().map(OutsideScan::name).toList());
+        this.classes = new ClassIndex(
+                new ClassFiles(files), authors.stream().map(OutsideScan::name).toList());
         this.uses = new UseIndex(classes);
         this.loading = new CallWalk(classes, uses);
         for (var business : authors) {

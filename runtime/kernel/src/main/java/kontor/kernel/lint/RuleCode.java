@@ -1,20 +1,14 @@
 package kontor.kernel.lint;
 
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
 import java.lang.invoke.SerializedLambda;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the code of a rule's lambda, and of the methods of its own business that it calls. */
 public final class RuleCode {
-    private final Function<String, byte @Nullable []> classes;
-    // The rules of a business share its class.
-    private final Map<String, @Nullable ClassModel> parsed = new HashMap<>();
+    private final ClassFiles classes;
 
     /**
      * Reads code from class files.
@@ -23,6 +17,10 @@ public final class RuleCode {
      *     is no such class
      */
     public RuleCode(Function<String, byte @Nullable []> classes) {
+        this(new ClassFiles(classes));
+    }
+
+    RuleCode(ClassFiles classes) {
         this.classes = classes;
     }
 
@@ -31,14 +29,7 @@ public final class RuleCode {
         var body = body(lambda);
         return new Reading(
                 lambda,
-                body == null ? null : new ReachableCode(this::parsed, body.owner(), body.name(), body.descriptor()));
-    }
-
-    private @Nullable ClassModel parsed(String name) {
-        return parsed.computeIfAbsent(name, _ -> {
-            var bytes = classes.apply(name);
-            return bytes == null ? null : ClassFile.of().parse(bytes);
-        });
+                body == null ? null : new ReachableCode(classes::type, body.owner(), body.name(), body.descriptor()));
     }
 
     /** The code of one lambda. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The timeout of a rule, for one attempt. An {@code undo} follows its step, so an attempt that was abandoned during that step would leave
@@ -13,6 +14,7 @@ import kontor.sdk.spi.Code;
  * @param limit how long the attempt may execute
  * @param finishesStep whether the attempt gets a grace period to finish its step
  */
+@ApiStatus.Internal
 public record AttemptTimeout(Duration limit, boolean finishesStep) {
     /** The grace period. It begins once a call to a connector that is in flight has ended. */
     public static final Duration GRACE = Duration.ofSeconds(5);

@@ -14,7 +14,10 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.personal.RunPersons;
+import kontor.kernel.run.replay.EarlierWork;
+import kontor.kernel.run.replay.Lineup;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The two steps with which a batch's run begins: the list of its messages, and their data. */
@@ -38,12 +41,14 @@ public final class BatchSteps {
                 0, StepKind.BATCH.word(), "", StepKind.BATCH.hash("", request), request, new Done(messages), at, at, 1);
     }
 
-    static ObjectNode identity(String source, String id) {
+    @ApiStatus.Internal
+    public static ObjectNode identity(String source, String id) {
         return Json.object().put("source", source).put("id", id);
     }
 
     /** Returns a message as the second step records it. */
-    static JsonNode payload(Message message) {
+    @ApiStatus.Internal
+    public static JsonNode payload(Message message) {
         return ((ObjectNode) RunPersons.member(message)).put("id", message.id());
     }
 
@@ -123,7 +128,8 @@ public final class BatchSteps {
     }
 
     /** Whether a run is a batch that can go on without some of its messages. */
-    static boolean canLineUpAgain(Ticket ticket) {
+    @ApiStatus.Internal
+    public static boolean canLineUpAgain(Ticket ticket) {
         var steps = current(ticket.steps());
         return ticket.run().row() == null
                 && steps.stream().anyMatch(StepKind.BATCH::is)

@@ -23,7 +23,7 @@ public final class BodyWatch {
     /** The limit in the constructors and accessors of records, whose work takes microseconds. */
     private static final int RECORD_LOOKS = 20;
 
-    private static final String BODY = "kontor.kernel.run.AttemptBody";
+    private static final String BODY = "kontor.kernel.run.replay.AttemptBody";
 
     /** The classes that make records of JSON and JSON of records. */
     private static final Set<String> JSON = Set.of(Json.class.getName(), UnreadableRows.class.getName());

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The part of a step that its shard needs in order to start the branches.
@@ -11,15 +12,19 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param bytes the size of the outcomes so far
  */
 public record BranchPlan(int count, int atOnce, boolean first, long bytes) {
-    static final String ITEMS = "items";
-    static final String AT_ONCE = "atOnce";
+    @ApiStatus.Internal
+    public static final String ITEMS = "items";
+
+    @ApiStatus.Internal
+    public static final String AT_ONCE = "atOnce";
 
     /** Returns the plan of a recorded step. */
     public static BranchPlan of(StepRecord step) {
         return of(StepKind.of(step), step.request());
     }
 
-    static BranchPlan of(StepKind kind, JsonNode request) {
+    @ApiStatus.Internal
+    public static BranchPlan of(StepKind kind, JsonNode request) {
         return new BranchPlan(request.path(ITEMS).size(), request.path(AT_ONCE).asInt(), kind == StepKind.FIRST, 0);
     }
 

@@ -10,6 +10,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The records that {@code all} and {@code first} leave. The step has the items. A step for each branch that has ended
@@ -18,12 +19,15 @@ import kontor.sdk.spi.Code;
  */
 public final class Branches {
     /** The member of a branch's result that has the author's value. */
-    static final String VALUE = "value";
+    @ApiStatus.Internal
+    public static final String VALUE = "value";
 
     /** The member of a summary that says why branches were left unfinished. */
-    static final String STOPPED = "stopped";
+    @ApiStatus.Internal
+    public static final String STOPPED = "stopped";
 
-    static final String RUNS = "runs";
+    @ApiStatus.Internal
+    public static final String RUNS = "runs";
 
     /** The error with which a branch that is no longer needed runs its compensations. */
     public static final Refused NOT_NEEDED = new Refused(
@@ -79,7 +83,8 @@ public final class Branches {
                 index, StepKind.BRANCH.word(), Integer.toString(item), "", naming(run), outcome, from, until, 1);
     }
 
-    static JsonNode naming(String run) {
+    @ApiStatus.Internal
+    public static JsonNode naming(String run) {
         return Json.object().put("run", run);
     }
 

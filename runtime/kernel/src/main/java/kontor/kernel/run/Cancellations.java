@@ -5,11 +5,13 @@ import java.util.List;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.run.OperationRecord.Undoing;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Decides whether a cancelled run compensates. It does if the last operator who cancelled it asked for that, or if no operator did and
  * its parent has stopped it. Internal to the runtime.
  */
+@ApiStatus.Internal
 public final class Cancellations {
     private static final Refused UNDONE =
             new Refused(Code.CANCELLED_WITH_UNDO, "the run was cancelled with undo, which executes its compensations");

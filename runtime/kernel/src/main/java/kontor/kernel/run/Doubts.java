@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Doubt;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a {@link Doubt} in the request of an open call, under a name that no component of a record can have. */
@@ -15,7 +16,8 @@ public final class Doubts {
     private Doubts() {}
 
     /** Returns the doubt that is recorded with a step, if any. */
-    static @Nullable Doubt recorded(StepRecord step) {
+    @ApiStatus.Internal
+    public static @Nullable Doubt recorded(StepRecord step) {
         return step.outcome() == null && step.request().has(FIELD)
                 ? Json.as(step.request().get(FIELD), Doubt.class)
                 : null;
@@ -25,19 +27,22 @@ public final class Doubts {
      * Returns what an open call may have done. Without a recorded doubt its attempt was cut off; after several such attempts, or
      * those of a version that recorded no doubts, the worst is assumed.
      */
-    static Doubt of(StepRecord open, String key) {
+    @ApiStatus.Internal
+    public static Doubt of(StepRecord open, String key) {
         var level = open.attempts() > 1 ? Doubt.Level.UNDECIDED : Doubt.Level.UNANSWERED;
         return Objects.requireNonNullElseGet(
                 recorded(open), () -> new Doubt(key, 1, level, open.startedAt(), open.startedAt(), false));
     }
 
     /** Returns the request as it is recorded with a doubt. */
-    static JsonNode in(JsonNode request, Doubt doubt) {
+    @ApiStatus.Internal
+    public static JsonNode in(JsonNode request, Doubt doubt) {
         return request instanceof ObjectNode fields ? fields.deepCopy().set(FIELD, Json.of(doubt)) : request;
     }
 
     /** Returns the step with the request that the rule made. */
-    static StepRecord without(StepRecord step) {
+    @ApiStatus.Internal
+    public static StepRecord without(StepRecord step) {
         return recorded(step) == null
                 ? step
                 : with(step, step.request().<ObjectNode>deepCopy().without(FIELD));

@@ -9,6 +9,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.replay.StepMatch;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 

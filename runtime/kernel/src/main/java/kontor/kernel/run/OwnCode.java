@@ -14,12 +14,20 @@ import kontor.kernel.model.Model;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
+import kontor.kernel.run.replay.Excerpts;
+import kontor.kernel.run.replay.Values;
+import kontor.kernel.run.step.FilesOfStep;
+import kontor.kernel.run.step.OwnStep;
+import kontor.kernel.run.step.ResultShape;
+import kontor.kernel.run.step.StepResults;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Opener;
 import kontor.sdk.Refusal;
+import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.FileAccess;
 import kontor.sdk.spi.InsideStep;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +51,8 @@ public final class OwnCode extends InsideStep {
     private Consumer<Runnable> stopper = Runnable::run;
     private volatile boolean interrupted;
 
-    OwnCode(
+    @ApiStatus.Internal
+    public OwnCode(
             OwnStep step,
             Work work,
             String run,
@@ -240,7 +249,7 @@ public final class OwnCode extends InsideStep {
     // A word that is refused on another thread arrives as the cause of that thread's failure.
     private static @Nullable KontorException fault(Throwable thrown) {
         try {
-            return Thrown.causes(thrown)
+            return Causes.of(thrown)
                     .filter(KontorException.class::isInstance)
                     .map(KontorException.class::cast)
                     .filter(e -> Code.fateOf(e.code()) == Code.Fate.FINAL

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The kinds of steps, each with the decisions that the rest of the runtime needs: what its request and its answer hold,
@@ -191,7 +192,8 @@ public enum StepKind {
     }
 
     /** Returns the hash by which a replay recognises a step of this kind. */
-    String hash(String target, JsonNode request) {
+    @ApiStatus.Internal
+    public String hash(String target, JsonNode request) {
         return Ids.hash(word(), target, Json.text(request));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import kontor.kernel.message.Outcome;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,8 @@ public record StepRecord(
         @Nullable Instant endedAt,
         int attempts) {
     /** Returns a step that is under way: it has no outcome yet. */
-    static StepRecord open(
+    @ApiStatus.Internal
+    public static StepRecord open(
             int index, String kind, String target, String hash, JsonNode request, Instant startedAt, int attempts) {
         return new StepRecord(index, kind, target, hash, request, null, startedAt, null, attempts);
     }
@@ -41,12 +43,14 @@ public record StepRecord(
     }
 
     /** Whether the step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */
-    boolean hasGivenUp() {
+    @ApiStatus.Internal
+    public boolean hasGivenUp() {
         return outcome instanceof Outcome.Refused(var code, var _) && Code.STEP_GAVE_UP.is(code);
     }
 
     /** Returns this step as one that is under way again, in another place. */
-    StepRecord reopened(int place, String newHash, JsonNode newRequest) {
+    @ApiStatus.Internal
+    public StepRecord reopened(int place, String newHash, JsonNode newRequest) {
         return open(place, kind, target, newHash, newRequest, startedAt, attempts);
     }
 }

@@ -1,7 +1,10 @@
 package kontor.kernel.run;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** A listener that learns, before any effect, whether a run's recorded steps fit the code that replays them. */
-interface Trial {
+@ApiStatus.Internal
+public interface Trial {
     /** Reports that the code has requested all recorded steps. If this returns, the run continues with that code. */
     void fits();
 

@@ -7,6 +7,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.personal.Erasure;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The markers that compensation leaves among a run's steps. Each {@code undo} that the author registers is a step. When
@@ -79,12 +80,14 @@ public final class Undo {
         return (int) unreversed(steps).stream().filter(StepKind.UNDO::is).count();
     }
 
-    static int open(StepRecord begun) {
+    @ApiStatus.Internal
+    public static int open(StepRecord begun) {
         return begun.request().path("open").asInt();
     }
 
     /** Returns the marker of a finished compensation. {@code next} is the first step index of a retry. */
-    static StepRecord done(StepRecord begun, int undos, int next, Instant at) {
+    @ApiStatus.Internal
+    public static StepRecord done(StepRecord begun, int undos, int next, Instant at) {
         var request = Json.object().put("undos", undos).put("next", next);
         return new StepRecord(
                 begun.index(),
@@ -105,7 +108,8 @@ public final class Undo {
                 : new Refused(Code.RULE_THREW, "the record does not contain the run's error");
     }
 
-    static int next(StepRecord done) {
+    @ApiStatus.Internal
+    public static int next(StepRecord done) {
         return done.request().path("next").asInt();
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.sdk.Unless;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The number under which a wait is stored. A step that waits for the first of several messages has a stored wait for
@@ -19,7 +20,8 @@ import kontor.sdk.Unless;
  */
 public record WaitKey(int step, int which, int count) {
     /** The member of a step's request with the further messages that end it. */
-    static final String UNLESS = "unless";
+    @ApiStatus.Internal
+    public static final String UNLESS = "unless";
 
     private static final int STEPS = 1 << 24;
     private static final int MAX_WAITS = Unless.MOST + 1;
@@ -54,7 +56,8 @@ public record WaitKey(int step, int which, int count) {
     }
 
     /** Returns the conditions in the recorded request of a wait. */
-    static Map<String, String> where(JsonNode wait) {
+    @ApiStatus.Internal
+    public static Map<String, String> where(JsonNode wait) {
         return wait.path("where")
                 .propertyStream()
                 .collect(Collectors.toMap(

@@ -12,6 +12,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.replay.Values;
 import kontor.sdk.Retry;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Task;

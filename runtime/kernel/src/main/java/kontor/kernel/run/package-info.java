@@ -5,14 +5,15 @@
  * <ol>
  *   <li>the stored values: {@link kontor.kernel.run.StepRecord}, {@code StepKind}, {@link kontor.kernel.run.RunRecord};
  *   <li>the port to the node: {@link kontor.kernel.run.RunHost};
- *   <li>replay: {@code RunJournal}, then the kinds of steps in {@code Steps};
- *   <li>the verbs: {@code EntitySteps}, {@code MessageSteps}, {@code WaitSteps} and their like, which
- *       {@link kontor.kernel.run.KernelRun} offers to the author;
- *   <li>agents, which are made of those verbs: {@code AgentTool}, {@code AgentTurns}, then {@code AgentSteps};
+ *   <li>replay: {@link kontor.kernel.run.replay};
+ *   <li>the operations that {@link kontor.kernel.run.KernelRun} offers to the author: {@link kontor.kernel.run.step};
+ *   <li>agents, which are made of those: {@link kontor.kernel.run.agent};
  *   <li>the choice of a run's code: {@link kontor.kernel.run.Resumption}.
  * </ol>
  */
+@PublicApi
 @NullMarked
 package kontor.kernel.run;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

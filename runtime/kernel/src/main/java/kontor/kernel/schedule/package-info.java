@@ -5,7 +5,9 @@
  * throws on {@code 31W} in February. Spring's and Quartz's expressions have no form with five fields, and neither
  * treats a day of month and a day of week as alternatives.
  */
+@PublicApi
 @NullMarked
 package kontor.kernel.schedule;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

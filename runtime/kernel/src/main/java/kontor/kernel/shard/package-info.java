@@ -14,7 +14,9 @@
  *       {@link kontor.kernel.shard.ShardDriver}, which writes its decisions.
  * </ol>
  */
+@PublicApi
 @NullMarked
 package kontor.kernel.shard;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

@@ -6,7 +6,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kontor.kernel.guard.Thrown;
+import kontor.sdk.spi.Causes;
 
 /** The differences between databases that matter to the protocol. */
 public enum Dialect {
@@ -57,7 +57,7 @@ public enum Dialect {
 
     /** Whether a failure, or one of its causes, is a collision with another transaction, which a repetition may avoid. */
     public boolean isConflict(Throwable failure) {
-        return Thrown.causes(failure).anyMatch(cause -> cause instanceof SQLException e && collided(e));
+        return Causes.of(failure).anyMatch(cause -> cause instanceof SQLException e && collided(e));
     }
 
     private boolean collided(SQLException e) {

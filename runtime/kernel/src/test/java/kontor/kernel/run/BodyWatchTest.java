@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class BodyWatchTest {
-    private static final String BODY = "kontor.kernel.run.AttemptBody";
+    private static final String BODY = "kontor.kernel.run.replay.AttemptBody";
     private static final String JSON = "kontor.kernel.model.Json";
     private static final String HOST = RunHost.class.getName();
 

@@ -18,11 +18,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import kontor.files.FileLookup;
 import kontor.node.text.SavedText;
 import kontor.node.text.TextInput;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration file with its includes, each read as {@link SavedText}. */

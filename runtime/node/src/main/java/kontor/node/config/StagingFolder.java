@@ -3,9 +3,9 @@ package kontor.node.config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kontor.files.PrivateFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.PrivateFiles;
 
 /**
  * The file that switches the continuous backup of a staging system off. The store knows that it is one, too, but would already have claimed

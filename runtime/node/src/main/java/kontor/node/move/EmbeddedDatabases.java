@@ -13,6 +13,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 
 /**
  * The store's record of the embedded databases of {@code api.sql} that it has, so that a lost one is never taken for a new one. All calls
@@ -29,7 +30,8 @@ public final class EmbeddedDatabases {
     public EmbeddedDatabases(NodeConfig config, PlainJournal journal) {
         this.config = config;
         this.journal = journal;
-        this.document = new JournalDocument<>(journal, "kontor|databases", Recorded.class, new Recorded(Map.of()));
+        this.document =
+                new JournalDocument<>(journal, JournalName.DATABASES.text(), Recorded.class, new Recorded(Map.of()));
     }
 
     /** Returns the recorded databases that no configured data source has replaced. */

@@ -1,17 +1,15 @@
 package kontor.node.move;
 
-import static kontor.kernel.port.Futures.await;
-
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 import kontor.kernel.archive.Bookmark;
-import kontor.kernel.message.Wire;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.Journals;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,6 @@ record Mark(
         Instant at,
         Bookmark reached,
         @Nullable Integer moves) {
-    private static final String NAME = "kontor|move";
     private static final int RETAINED = 64;
 
     /** The names are stored. */
@@ -62,12 +59,12 @@ record Mark(
                 null);
     }
 
-    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
     static Optional<Mark> of(PlainJournal journal) {
-        var entries = await(journal.read(NAME, Math.max(1, await(journal.highest(NAME))), Long.MAX_VALUE, RETAINED));
-        return entries.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Wire.read(entries.getLast().payload().bytes(), Mark.class));
+        return versions(journal).value();
+    }
+
+    private static DocumentVersions<Mark> versions(PlainJournal journal) {
+        return new DocumentVersions<>(journal, JournalName.MOVE, Mark.class);
     }
 
     Mark in(State next) {
@@ -85,12 +82,12 @@ record Mark(
     /** Writes this as the store's next mark, and returns that. Refused with KON-3753 if another command has written one. */
     Mark write(PlainJournal journal) {
         var next = new Mark(number + 1, state, id, other, at, reached, moves);
-        if (!Journals.tryAppend(journal, NAME, next.number, Wire.write(next, Mark.class))) {
+        if (!versions(journal).tryWrite(next.number, next)) {
             throw new KontorException(
                     Code.SOURCE_IN_USE, "another command is moving or filling the same store; let that one finish");
         }
         if (next.number % RETAINED == 0) {
-            await(journal.delete(NAME, next.number - RETAINED / 2));
+            versions(journal).deleteUpTo(next.number - RETAINED / 2);
         }
         return next;
     }

@@ -2,10 +2,9 @@ package kontor.node.move;
 
 import static kontor.kernel.port.Futures.await;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -15,9 +14,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
-import kontor.store.journal.PlainJournal.Bounds;
-import kontor.store.journal.PlainJournal.Snapshot;
-import kontor.store.spi.Journals;
+import kontor.store.spi.NodeSign;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class NodePresence implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodePresence.class);
 
-    private static final String NAME = "kontor|nodes";
     private static final Duration PERIOD = Duration.ofSeconds(2);
 
     /** A sign that stays the same for this long is taken for the last one. */
@@ -72,8 +68,7 @@ public final class NodePresence implements AutoCloseable {
     }
 
     private void sign() {
-        var sign = Journals.packed(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
-        await(store.plain().save(new Snapshot(NAME, 0, System.currentTimeMillis(), sign, null)));
+        new NodeSign(store.plain()).renew();
     }
 
     private void keepSigning() {
@@ -104,15 +99,9 @@ public final class NodePresence implements AutoCloseable {
 
     // --- as a command sees it
 
-    private static Optional<Snapshot> last(PlainJournal journal) {
-        return await(journal.load(NAME, new Bounds(0, 0, 0, Long.MAX_VALUE)));
-    }
-
     /** Returns a text that changes while a node runs on a shared store. */
     static String sign(PlainJournal journal) {
-        return last(journal)
-                .map(sign -> new String(sign.payload().bytes(), StandardCharsets.US_ASCII))
-                .orElse("");
+        return new NodeSign(journal).read();
     }
 
     /** Watches a store for some seconds if it was used lately, and returns whether a node is writing to it. */
@@ -128,9 +117,8 @@ public final class NodePresence implements AutoCloseable {
 
     /** Watches a store for some seconds, and returns whether its sign has stayed this one. */
     static boolean staysAt(String sign, PlainJournal journal) {
-        long age =
-                System.currentTimeMillis() - last(journal).map(Snapshot::time).orElse(0L);
-        return holdsFor(age > LONG_AGO.toMillis() ? Duration.ZERO : QUIET, () -> sign.equals(sign(journal)));
+        var age = Duration.between(new NodeSign(journal).renewedAt().orElse(Instant.EPOCH), Instant.now());
+        return holdsFor(age.compareTo(LONG_AGO) > 0 ? Duration.ZERO : QUIET, () -> sign.equals(sign(journal)));
     }
 
     /**
@@ -141,7 +129,7 @@ public final class NodePresence implements AutoCloseable {
      */
     public static void requireNoOlderNode(JournalStore store, Code refusal, Consumer<String> notice) {
         if (!store.shared()
-                || last(store.plain()).isPresent()
+                || !sign(store.plain()).isEmpty()
                 || Mark.of(store.plain()).filter(Mark::isFilled).isPresent()
                 || await(store.shards()).isEmpty()) {
             return;

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Pattern;
+import kontor.files.PrivateFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.PrivateFiles;
 
 /** The embedded databases of {@code api.sql}, in the data folders of a source and a target. */
 public record SqlFiles(Path source, Path target) {

@@ -3,14 +3,14 @@ package kontor.node.move;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import kontor.store.files.PrivateFiles;
+import kontor.files.AtomicFiles;
+import kontor.files.PrivateFiles;
 
 /**
  * Consistent copies of the embedded databases of {@code api.sql}, in a folder beside a snapshot. An embedded store must have loaded
@@ -60,18 +60,14 @@ public record SqlSnapshots(Path folder) {
         for (var name : SqlFiles.namesIn(from)) {
             var file = SqlFiles.fileOf(from, name);
             PrivateFiles.make(to);
-            var part = Files.createTempFile(to.toAbsolutePath(), name + ".", ".part");
             try {
-                copier.copy(file, part);
-                check(part);
-                PrivateFiles.sync(part);
-                Files.move(part, SqlFiles.fileOf(to, name), StandardCopyOption.ATOMIC_MOVE);
-                PrivateFiles.syncName(part);
+                AtomicFiles.replace(SqlFiles.fileOf(to, name), part -> {
+                    copier.copy(file, part);
+                    check(part);
+                });
                 PrivateFiles.syncPath(to);
             } catch (SQLException e) {
                 problems.add("the embedded database " + file + " cannot be copied: " + e.getMessage());
-            } finally {
-                Files.deleteIfExists(part);
             }
         }
         return problems;

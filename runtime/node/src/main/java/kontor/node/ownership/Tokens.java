@@ -11,6 +11,7 @@ import kontor.node.ownership.Marker.Token;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ record Tokens(PlainJournal journal, String name) {
 
     /** Returns the tokens of a kind of storage, or of one address. */
     static Tokens of(PlainJournal journal, String storage) {
-        return new Tokens(journal, "kontor|owner|" + storage);
+        return new Tokens(journal, JournalName.STORAGE_OWNER.of(storage));
     }
 
     /** Stores a new token. It keeps the one that the storage has now, since the new marker may never arrive there. */

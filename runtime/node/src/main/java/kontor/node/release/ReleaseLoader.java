@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import kontor.files.AtomicFiles;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.release.Catalog;
@@ -135,10 +135,7 @@ final class ReleaseLoader {
             var file = folder().resolve(jar.hash() + ".jar");
             if (!Files.exists(file) || !JarCopy.hash(file).equals(jar.hash())) {
                 var bytes = store.bytes(jar);
-                Files.move(
-                        Files.write(Files.createTempFile(folder(), jar.hash(), ".part"), bytes),
-                        file,
-                        StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.replaceUnsynced(file, part -> Files.write(part, bytes));
             }
             return file;
         } catch (IOException e) {

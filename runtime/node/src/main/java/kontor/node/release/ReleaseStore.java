@@ -29,6 +29,8 @@ import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 
 /**
@@ -37,7 +39,6 @@ import kontor.store.spi.Journals;
  * stored as a snapshot. All calls block.
  */
 final class ReleaseStore {
-    private static final String CATALOG = "kontor|releases";
     private static final int CHUNK = 512 * 1024;
 
     /** This many versions of the catalog are retained, so that a slow node finds its sequence number taken. */
@@ -60,14 +61,11 @@ final class ReleaseStore {
 
     State read() {
         var known = last;
-        var later = await(journal.read(
-                CATALOG, Math.max(known.sequence + 1, await(journal.highest(CATALOG))), Long.MAX_VALUE, 1));
-        if (later.isEmpty()) {
+        var later = catalogs().newerThan(known.sequence).orElse(null);
+        if (later == null) {
             return known;
         }
-        var state = new State(
-                later.getFirst().sequence(),
-                Wire.read(later.getFirst().payload().bytes(), Catalog.class));
+        var state = new State(later.number(), later.value());
         manifests.keySet().removeIf(id -> state.catalog.release(id).isEmpty());
         last = state;
         return state;
@@ -78,12 +76,10 @@ final class ReleaseStore {
         if (read().sequence != before.sequence) {
             return false;
         }
-        if (!Journals.tryAppend(journal, CATALOG, before.sequence + 1, Wire.write(next, Catalog.class))) {
+        if (!catalogs().tryWrite(before.sequence + 1, next)) {
             return false;
         }
-        if (before.sequence > RETAINED_VERSIONS) {
-            await(journal.delete(CATALOG, before.sequence - RETAINED_VERSIONS));
-        }
+        catalogs().deleteUpTo(before.sequence - RETAINED_VERSIONS);
         return true;
     }
 
@@ -192,11 +188,11 @@ final class ReleaseStore {
     }
 
     private static String key(Jar jar) {
-        return "kontor|jar|" + jar.hash() + "|" + jar.upload();
+        return JournalName.JAR.of(jar.hash() + "|" + jar.upload());
     }
 
     private static String key(Catalog.Release release) {
-        return "kontor|release|" + release.id() + "|" + release.upload();
+        return JournalName.RELEASE.of(release.id() + "|" + release.upload());
     }
 
     private void save(Jar jar, JarCopy copy) {
@@ -224,5 +220,9 @@ final class ReleaseStore {
                     .ifPresent(chunk -> bytes.writeBytes(chunk.payload().bytes()));
         }
         return bytes.toByteArray();
+    }
+
+    private DocumentVersions<Catalog> catalogs() {
+        return new DocumentVersions<>(journal, JournalName.RELEASES, Catalog.class);
     }
 }

@@ -9,6 +9,7 @@ import kontor.node.jars.JarCopy;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 
 /**
@@ -16,7 +17,7 @@ import kontor.store.spi.Journals;
  * before its first chunk is written, and forgotten after its last one is deleted. All calls block.
  */
 final class Uploads {
-    private static final String NOTES = "kontor|uploads";
+    private static final String NOTES = JournalName.UPLOADS.text();
 
     private final PlainJournal journal;
 

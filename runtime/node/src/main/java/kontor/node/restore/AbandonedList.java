@@ -16,13 +16,14 @@ import kontor.kernel.port.Store.Page;
 import kontor.kernel.release.Inventory;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal.Entry;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /** The list of the last restore, in the store's journal: an entry for each item, and a head that makes them count. All calls block. */
 final class AbandonedList {
-    private static final String HEADS = "kontor|abandoned";
-    private static final String ITEMS = "kontor|abandoned-items";
+    private static final String ITEMS = JournalName.ABANDONED_ITEMS.text();
     private static final int PAGE = 100;
     private static final int BATCH_BYTES = 256 * 1024;
 
@@ -41,9 +42,11 @@ final class AbandonedList {
 
     @Nullable
     Head head() {
-        long highest = await(store.plain().highest(HEADS));
-        var entries = await(store.plain().read(HEADS, Math.max(1, highest), Long.MAX_VALUE, PAGE));
-        return entries.isEmpty() ? null : Wire.read(entries.getLast().payload().bytes(), Head.class);
+        return heads().value().orElse(null);
+    }
+
+    private DocumentVersions<Head> heads() {
+        return new DocumentVersions<>(store.plain(), JournalName.ABANDONED, Head.class);
     }
 
     Listing read(long after, int limit) {
@@ -120,8 +123,7 @@ final class AbandonedList {
 
         void finish(Restore restore) {
             flush();
-            var head = Wire.write(new Head(restore, after, last), Head.class);
-            Journals.append(store.plain(), HEADS, await(store.plain().highest(HEADS)) + 1, head);
+            heads().write(heads().highest() + 1, new Head(restore, after, last));
             if (after > 0) {
                 await(store.plain().delete(ITEMS, after));
             }

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 
 /**
  * Tells a store from its copies, which have the same rows. It is kept in the store's journal, and all calls block.
@@ -49,7 +50,7 @@ public record Identity(String owner, Role role, List<String> database, boolean s
     }
 
     private static JournalDocument<Identity> document(PlainJournal journal) {
-        return new JournalDocument<>(journal, "kontor|identity", Identity.class, UNRECORDED);
+        return new JournalDocument<>(journal, JournalName.IDENTITY.text(), Identity.class, UNRECORDED);
     }
 
     /** Records that a store replaces the one from which it was restored. A staging system replaces nothing. */

@@ -10,6 +10,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 
 /**
  * Reserves in a restored store the invoice numbers that abandoned timelines have issued. A series is an entity, which only a node can
@@ -26,8 +27,8 @@ public final class InvoiceNumbers {
 
     public InvoiceNumbers(JournalStore store) {
         this.store = store;
-        this.document =
-                new JournalDocument<>(store.plain(), "kontor|invoice-numbers", Reserved.class, new Reserved(Map.of()));
+        this.document = new JournalDocument<>(
+                store.plain(), JournalName.INVOICE_NUMBERS.text(), Reserved.class, new Reserved(Map.of()));
     }
 
     /** Reserves the numbers that another state of the store has issued or reserved, and this one has not. Returns the lines to print. */

@@ -1,16 +1,14 @@
 package kontor.node.restore;
 
-import static kontor.kernel.port.Futures.await;
-
 import java.time.Duration;
 import java.time.InstantSource;
-import kontor.kernel.message.Wire;
 import kontor.kernel.port.NodePause;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.Journals;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,9 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredPause implements NodePause, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoredPause.class);
-    private static final String NAME = "kontor|pause";
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final int PAGE = 100;
 
     private final PlainJournal journal;
     private final AbandonedList list;
@@ -91,7 +87,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private synchronized State change(State next) {
         read();
         while (changes(next)) {
-            if (Journals.tryAppend(journal, NAME, number + 1, Wire.write(next, State.class))) {
+            if (versions().tryWrite(number + 1, next)) {
                 number++;
                 state = next;
                 break;
@@ -107,14 +103,14 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     private synchronized void read() {
-        for (int count = PAGE; count == PAGE; ) {
-            var later = await(journal.read(NAME, number + 1, Long.MAX_VALUE, PAGE));
-            count = later.size();
-            if (count > 0) {
-                state = Wire.read(later.getLast().payload().bytes(), State.class);
-                number = later.getLast().sequence();
-            }
-        }
+        versions().newerThan(number).ifPresent(later -> {
+            state = later.value();
+            number = later.number();
+        });
+    }
+
+    private DocumentVersions<State> versions() {
+        return new DocumentVersions<>(journal, JournalName.PAUSE, State.class);
     }
 
     /** Follows the changes that other nodes make, until closed. */

@@ -15,18 +15,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.access.KeyRing;
 import kontor.kernel.message.Ids;
-import kontor.kernel.message.Wire;
 import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.Journals;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 
 /** Records each start in the store's journal, and begins a new {@link Timeline} if the store was restored. All calls block. */
 public final class Timelines {
-    private static final String NAME = "kontor|timeline";
 
     /** This many starts are retained, so that a slow node finds its number taken. */
     private static final int RETAINED = 16;
@@ -65,11 +64,12 @@ public final class Timelines {
         return Optional.ofNullable(last(journal)).map(Start::store);
     }
 
-    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
     private static @Nullable Start last(PlainJournal journal) {
-        var entries =
-                await(journal.read(NAME, Math.max(1, await(journal.highest(NAME))), Long.MAX_VALUE, 2 * RETAINED));
-        return entries.isEmpty() ? null : Wire.read(entries.getLast().payload().bytes(), Start.class);
+        return starts(journal).value().orElse(null);
+    }
+
+    private static DocumentVersions<Start> starts(PlainJournal journal) {
+        return new DocumentVersions<>(journal, JournalName.TIMELINE, Start.class);
     }
 
     /** Records a node's start. Call it before the node makes an id. */
@@ -88,7 +88,7 @@ public final class Timelines {
      */
     static void begin(JournalStore store, Instant now) {
         var start = next(store, last(store.plain()), true, now);
-        Journals.append(store.plain(), NAME, start.number(), Wire.write(start, Start.class));
+        starts(store.plain()).write(start.number(), start);
     }
 
     /** Records a restore that has shown in the store from which this one was moved. */
@@ -133,7 +133,7 @@ public final class Timelines {
                     timeline.moved(position -> await(store.movedPosition(position, earlier, earlier + 1))),
                     await(store.copiedAt()),
                     List.of());
-            Journals.append(store.plain(), NAME, start.number(), Wire.write(start, Start.class));
+            starts(store.plain()).write(start.number(), start);
         }
     }
 
@@ -191,16 +191,13 @@ public final class Timelines {
         // A missing file is no witness: the next copy of the store into an empty folder would match it.
         var witnesses = Stream.of(before, after).filter(one -> !one.isEmpty()).toList();
         try {
-            if (!Journals.tryAppend(
-                    store.plain(), NAME, start.number(), Wire.write(start.seenBy(witnesses), Start.class))) {
+            if (!starts(store.plain()).tryWrite(start.number(), start.seenBy(witnesses))) {
                 return false;
             }
             if (!after.isEmpty()) {
                 witness.commit();
             }
-            if (start.number() > RETAINED) {
-                await(store.plain().delete(NAME, start.number() - RETAINED));
-            }
+            starts(store.plain()).deleteUpTo(start.number() - RETAINED);
         } catch (KontorException e) {
             // A node with a full disk still serves reads.
             if (isRequired || !Store.lacksRoom(e)) {

@@ -3,11 +3,11 @@ package kontor.node.restore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import kontor.files.AtomicFiles;
+import kontor.files.PrivateFiles;
 import kontor.kernel.message.Wire;
-import kontor.store.files.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +70,7 @@ final class Witness {
     /** Replaces the current file with the prepared one, once the store knows it. */
     void commit() {
         try {
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFiles.rename(next, file);
             PrivateFiles.syncName(file);
         } catch (IOException e) {
             LOG.debug("{} stays as it is", file, e);

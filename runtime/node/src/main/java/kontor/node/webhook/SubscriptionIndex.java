@@ -22,6 +22,7 @@ import kontor.pekko.LiveModel;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.WebhookSubscription;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SubscriptionIndex implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionIndex.class);
-    private static final String CHANGES = "kontor|subscriptions";
+    private static final String CHANGES = JournalName.SUBSCRIPTIONS.text();
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_WAITED = 3;
     private static final int RETAINED_CHANGES = 16;

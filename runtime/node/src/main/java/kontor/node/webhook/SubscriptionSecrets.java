@@ -1,15 +1,13 @@
 package kontor.node.webhook;
 
-import static kontor.kernel.port.Futures.await;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import kontor.connectors.webhook.StandardSecrets;
-import kontor.kernel.message.Wire;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.Journals;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,36 +38,30 @@ final class SubscriptionSecrets {
         this.journal = journal;
     }
 
-    private static String name(String subscription) {
-        return "kontor|subscription|" + subscription;
+    private DocumentVersions<Keys> versions(String subscription) {
+        return new DocumentVersions<>(journal, JournalName.SUBSCRIPTION.of(subscription), Keys.class);
     }
 
     Optional<Keys> of(String subscription) {
-        // An older entry is left only by a crash during a rotation.
-        var entries = await(journal.read(name(subscription), 1, Long.MAX_VALUE, 100));
-        return entries.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Wire.read(entries.getLast().payload().bytes(), Keys.class));
+        return versions(subscription).value();
     }
 
     /** Generates the first or the next secret, at most once per step. */
     void renew(String subscription, Duration overlap, String step, Instant now) {
-        var name = name(subscription);
-        long highest = await(journal.highest(name));
+        var versions = versions(subscription);
+        long highest = versions.highest();
         var before = of(subscription).orElse(null);
         if (before != null && before.step().equals(step)) {
             return;
         }
         var previous = before == null || overlap.isZero() ? null : before.current();
         var keys = new Keys(StandardSecrets.generate(), previous, now.plus(overlap), step);
-        Journals.append(journal, name, highest + 1, Wire.write(keys, Keys.class));
-        if (highest > 0) {
-            await(journal.delete(name, highest));
-        }
+        versions.write(highest + 1, keys);
+        versions.deleteUpTo(highest);
     }
 
     void delete(String subscription) {
-        var name = name(subscription);
-        await(journal.delete(name, await(journal.highest(name))));
+        var versions = versions(subscription);
+        versions.deleteUpTo(versions.highest());
     }
 }

@@ -13,7 +13,7 @@ import kontor.kernel.model.FileForm;
 import kontor.sdk.KontorException;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
-import kontor.testkit.StandIns;
+import kontor.virtual.RehearsalFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ final class CopyFiles implements FileStore {
     /** Stands for a file in the result of a step that was not executed. */
     static final String MADE_UP = FileForm.PREFIX + "0".repeat(32);
 
-    private final FileStore created = StandIns.files();
+    private final FileStore created = new RehearsalFiles();
     private final Set<String> createdIds = ConcurrentHashMap.newKeySet();
     private final ProductionFiles production;
     private final boolean isOfPast;

@@ -27,9 +27,9 @@ import kontor.kernel.run.Ticket;
 import kontor.sdk.KontorException;
 import kontor.sdk.StoredFile;
 import kontor.sdk.spi.Code;
-import kontor.testkit.StandIns;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness;
+import kontor.virtual.DefaultAnswers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,7 @@ final class SwitchedOff implements Outside {
     private final Copy.Script script;
     private final InstantSource clock;
     private final Provisions provisions;
-    private final StandIns standIns = new StandIns();
+    private final DefaultAnswers defaults = new DefaultAnswers();
 
     SwitchedOff(Copy.Script script, Settings settings, FileStore files, InstantSource clock) {
         this.script = script;
@@ -50,7 +50,7 @@ final class SwitchedOff implements Outside {
 
     @Override
     public JsonNode call(Witness.Call call) {
-        return standIns.answer(call, clock.instant());
+        return defaults.to(call, clock.instant());
     }
 
     @Override

@@ -3,7 +3,9 @@
  * {@link kontor.node.whatif.SwitchedOff}.
  * Begin with {@link kontor.node.whatif.Forecast}, the smaller of the two; see docs/internals/what-if.md.
  */
+@ApiStatus.Internal
 @NullMarked
 package kontor.node.whatif;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -32,7 +32,7 @@ class PlantedFaultsTest {
         BATCH_THAT_ENDS_WITH_ONE_OF_ITS_PERSONS(
                 Promise.FORGETTING_COSTS_OTHERS_NOTHING,
                 32,
-                KERNEL + "run/PersonalSteps",
+                KERNEL + "run/replay/PersonalSteps",
                 "BatchSteps.canLineUpAgain(ticket)",
                 "false"),
         TURN_RELEASED_FOR_A_RETRY(

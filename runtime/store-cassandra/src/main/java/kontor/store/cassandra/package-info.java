@@ -4,7 +4,9 @@
  *
  * <p>The subpackages are internal; see docs/internals/cassandra.md.
  */
+@PublicApi
 @NullMarked
 package kontor.store.cassandra;
 
+import kontor.sdk.spi.PublicApi;
 import org.jspecify.annotations.NullMarked;

@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import kontor.files.FileLookup;
+import kontor.files.PrivateFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.log.LogReplay;
@@ -21,8 +23,6 @@ import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
 import kontor.store.embedded.sqlite.SqliteLibrary;
-import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
 
 /** Copies a store from outside its node, whether or not that node is running. */
 public final class Backups {

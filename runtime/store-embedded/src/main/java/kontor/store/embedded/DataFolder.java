@@ -3,8 +3,8 @@ package kontor.store.embedded;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import kontor.files.PrivateFiles;
 import kontor.store.embedded.sqlite.SqliteLibrary;
-import kontor.store.files.PrivateFiles;
 
 /** A node's data folder, which other accounts on the machine should not be able to access. */
 public final class DataFolder {

@@ -8,10 +8,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
-import kontor.store.files.PrivateFiles;
+import kontor.files.AtomicFiles;
+import kontor.files.PrivateFiles;
 
 /** Writes small files atomically. Their content and names are on disk when a call returns, and only their owner can read them. */
 final class DurableFiles {
@@ -32,13 +32,8 @@ final class DurableFiles {
     }
 
     static void replace(Path file, byte[] content) throws IOException {
-        var part = temporary(file);
-        try {
-            overwrite(part, content);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        PrivateFiles.make(parent(file));
+        AtomicFiles.replaceUnsynced(file, part -> overwrite(part, content));
         syncName(file);
     }
 

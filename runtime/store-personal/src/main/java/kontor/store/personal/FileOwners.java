@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 
 /**
  * The person with whom each file is erased. A file has one owner, so that erasing one person costs no other person a file. The first
@@ -32,7 +33,7 @@ final class FileOwners {
     }
 
     private JournalDocument<Owner> of(String file) {
-        return new JournalDocument<>(journal, "kontor-owner|" + file, Owner.class, NOBODY);
+        return new JournalDocument<>(journal, JournalName.FILE_OWNER.of(file), Owner.class, NOBODY);
     }
 
     /** Returns whether these persons own the file now. */

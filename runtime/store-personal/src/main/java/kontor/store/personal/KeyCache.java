@@ -1,9 +1,8 @@
 package kontor.store.personal;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.crypto.tink.Aead;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -60,14 +59,11 @@ final class KeyCache implements AutoCloseable {
 
     private final AtomicLong erasures = new AtomicLong();
     private final CompletableFuture<String> lost = new CompletableFuture<>();
-    private final Map<String, Aead> cache = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Aead> eldest) {
-            return size() > MAX_CACHED;
-        }
-    });
+    private final Map<String, Aead> cache = Caffeine.newBuilder()
+            .maximumSize(MAX_CACHED)
+            .executor(Runnable::run)
+            .<String, Aead>build()
+            .asMap();
     private volatile @Nullable PersonKeys stored;
     private volatile long renewedAt;
     private @Nullable ScheduledExecutorService renewal;

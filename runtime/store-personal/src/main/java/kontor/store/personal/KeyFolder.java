@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kontor.files.FileLookup;
+import kontor.files.PrivateFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
 import kontor.store.spi.KeyFile;
 import kontor.store.spi.KeyStorage;
 

@@ -5,13 +5,12 @@ import static kontor.kernel.port.Futures.await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import kontor.kernel.rows.WriteConflicts;
-import kontor.sdk.KontorException;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalName;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * are destroyed. All calls block.
  */
 final class PersonalRegistry {
-    static final String ACTOR = "personal";
+    static final String ACTOR = JournalName.PERSONAL.text();
     private static final String FOLDER = "folder";
     private static final String FIELDS = "fields";
     private static final String FORGOTTEN = "forgotten";
@@ -27,7 +26,6 @@ final class PersonalRegistry {
 
     private final PlainJournal journal;
     private final Consumer<String> forgotten;
-    private final String writer = UUID.randomUUID().toString();
     private final ReentrantLock lock = new ReentrantLock();
     private long sequence;
     private volatile @Nullable String folder;
@@ -94,14 +92,7 @@ final class PersonalRegistry {
         lock.lock();
         try {
             for (catchUp(); isNeeded.getAsBoolean(); catchUp()) {
-                try {
-                    await(journal.append(List.of(new PlainJournal.Entry(
-                            ACTOR, sequence + 1, System.currentTimeMillis(), writer, "", payload, null))));
-                } catch (KontorException e) {
-                    if (!e.code().equals(WriteConflicts.CODE)) {
-                        throw e;
-                    }
-                }
+                Journals.tryAppend(journal, ACTOR, sequence + 1, System.currentTimeMillis(), payload);
             }
         } finally {
             lock.unlock();

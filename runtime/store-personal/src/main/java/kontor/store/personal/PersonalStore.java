@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -492,7 +491,7 @@ public final class PersonalStore extends ForwardingStore {
         return one(inner.openEach(run), Unsealer::each);
     }
 
-    // --- forgetting and verifying
+    // --- forgetting
 
     /**
      * Encrypts what somebody has answered to a message, for the persons of that message; see {@link
@@ -561,15 +560,5 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public long erasures() {
         return encryption.keys().erasures();
-    }
-
-    @Override
-    public CompletionStage<List<String>> verify(LongConsumer progress) {
-        return inner.verify(progress);
-    }
-
-    @Override
-    public CompletionStage<List<String>> problems(@Nullable String noun) {
-        return inner.problems(noun);
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Persons;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.JournalName;
 import kontor.store.spi.Journals;
 
 /**
@@ -25,7 +26,7 @@ final class RefusedSignups {
     RefusedSignups(JournalStore store, NounModel noun, String holder) {
         this.store = store;
         this.noun = noun;
-        this.name = "kontor-refused|" + Persons.of(noun, holder);
+        this.name = JournalName.REFUSED.of(Persons.of(noun, holder));
     }
 
     /** Notes an entity that has asked for the holder's value. */

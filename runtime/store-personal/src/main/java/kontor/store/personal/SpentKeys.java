@@ -4,6 +4,7 @@ import java.util.function.Predicate;
 import kontor.kernel.message.Ids;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 
 /**
  * The keys that were destroyed for another person, as those of {@link RefusedSignups} are. Their own persons have not been erased, and
@@ -23,7 +24,7 @@ final class SpentKeys {
     }
 
     private JournalDocument<Mark> of(String key) {
-        return new JournalDocument<>(journal, "kontor-refused|key|" + key, Mark.class, UNSPENT);
+        return new JournalDocument<>(journal, JournalName.REFUSED.of("key|" + key), Mark.class, UNSPENT);
     }
 
     /** Returns the name of the key that a person has now. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import kontor.sdk.spi.Backoff;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +21,7 @@ final class Writers {
     private static final String HELD = " locktype = 'advisory' AND objsubid = 2 AND objid = 0 AND classid = " + KEY
             + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())";
     private static final Logger LOG = LoggerFactory.getLogger(Writers.class);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(250);
+    private static final Backoff BACKOFF = Backoff.ofMillis(2, 250);
 
     private static final int MOST_ATTEMPTS = 10;
 
@@ -35,15 +36,16 @@ final class Writers {
                 .orElseThrow();
         var open = drawn <= known ? new ArrayList<String>() : new ArrayList<>(open(session));
         long start = System.nanoTime();
-        for (long pause = 2_000_000; !open.isEmpty(); pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos())) {
+        for (int looks = 1; !open.isEmpty(); looks++) {
+            var pause = BACKOFF.pause(looks);
             if (System.nanoTime() - start > patience.toNanos()) {
                 throw new SQLException(
                         "a node's commit has been under way for " + patience.toSeconds() + " s", "08000");
             }
-            if (pause == LONGEST_PAUSE.toNanos()) {
+            if (pause.equals(BACKOFF.longest())) {
                 endFrozen(session);
             }
-            LockSupport.parkNanos(pause);
+            LockSupport.parkNanos(pause.toNanos());
             open.retainAll(open(session));
         }
         return drawn;

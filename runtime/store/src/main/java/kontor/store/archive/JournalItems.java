@@ -22,13 +22,11 @@ import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Entry;
 import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 
 /** The plain journal as items. All calls block. */
 final class JournalItems {
-    /** The prefixes of the names that are about one store, and not about its data. */
-    private static final List<String> OF_THIS_STORE = List.of("kontor|move", "kontor|nodes", "kontor|cut");
-
     /** The documents that are read or put at once. One may have megabytes. */
     private static final int PAGE = 32;
 
@@ -53,7 +51,7 @@ final class JournalItems {
     }
 
     private static boolean isData(@Nullable String name) {
-        return name != null && OF_THIS_STORE.stream().noneMatch(name::startsWith);
+        return name != null && JournalName.isCarried(name);
     }
 
     // --- reading

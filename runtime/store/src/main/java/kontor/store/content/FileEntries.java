@@ -5,7 +5,6 @@ import static kontor.kernel.port.Futures.await;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.model.FileForm;
@@ -13,6 +12,8 @@ import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalName;
+import kontor.store.spi.Journals;
 
 /**
  * The entries of files in the plain journal. Each change appends the whole entry under the next number, which only one node can take. All
@@ -21,13 +22,11 @@ import kontor.store.journal.PlainJournal;
 final class FileEntries {
     private static final String FORMAT = "1";
 
-    /** Not under {@code kontor|}: a cluster's backup reads each of those names while it holds the writes. */
-    private static final String PREFIX = "kontor-file|";
+    private static final String PREFIX = JournalName.FILE.of("");
 
     private static final int PAGE = 500;
 
     private final PlainJournal journal;
-    private final String writer = UUID.randomUUID().toString();
 
     /** An entry with its number. A file that was never begun has the number 0, and counts as deleted. */
     record Version(long number, FileEntry entry) {}
@@ -38,18 +37,18 @@ final class FileEntries {
 
     /** Whether a file was ever begun. */
     boolean areUsed() {
-        return await(journal.actors(PREFIX, 1)).stream().anyMatch(name -> name.startsWith(PREFIX));
+        return await(journal.actors(PREFIX, 1)).stream().anyMatch(name -> name.startsWith(PREFIX + FileForm.PREFIX));
     }
 
     Version read(String id) {
-        var number = FileForm.ID.matcher(id).matches() ? await(journal.highest(PREFIX + id)) : 0;
-        if (number == 0) {
-            return new Version(0, FileEntry.of(FileEntry.State.DELETED, Instant.EPOCH));
-        }
-        var newest =
-                await(journal.read(PREFIX + id, number, Long.MAX_VALUE, PAGE)).getLast();
-        return new Version(
-                newest.sequence(), Objects.requireNonNull(Json.as(Json.parseOwn(payload(newest)), FileEntry.class)));
+        var newest = FileForm.ID.matcher(id).matches()
+                ? Journals.newest(journal, PREFIX + id, 0).orElse(null)
+                : null;
+        return newest == null
+                ? new Version(0, FileEntry.of(FileEntry.State.DELETED, Instant.EPOCH))
+                : new Version(
+                        newest.sequence(),
+                        Objects.requireNonNull(Json.as(Json.parseOwn(payload(newest)), FileEntry.class)));
     }
 
     /** Applies a change to the newest version of an entry, and returns the result. */
@@ -65,7 +64,8 @@ final class FileEntries {
 
     /** Replaces a version, unless there is a newer one. */
     boolean replace(String id, Version before, FileEntry after) {
-        return append(PREFIX + id, before.number + 1, Json.bytes(Json.of(after)));
+        var payload = new PlainJournal.Packed(0, FORMAT, Json.bytes(Json.of(after)));
+        return Journals.tryAppend(journal, PREFIX + id, before.number + 1, System.currentTimeMillis(), payload);
     }
 
     /** Deletes the versions before this one. */
@@ -75,29 +75,22 @@ final class FileEntries {
 
     /** Visits the ids of all entries. */
     void forEach(Consumer<String> visitor) {
+        forEachPage(ids -> ids.forEach(visitor));
+    }
+
+    void forEachPage(Consumer<List<String>> visitor) {
         var after = PREFIX;
         while (true) {
             var page = await(journal.actors(after, PAGE));
             var names = page.stream().filter(name -> name.startsWith(PREFIX)).toList();
-            names.forEach(name -> visitor.accept(name.substring(PREFIX.length())));
+            visitor.accept(names.stream()
+                    .map(name -> name.substring(PREFIX.length()))
+                    .filter(FileForm.ID.asMatchPredicate())
+                    .toList());
             if (names.size() < PAGE) {
                 return;
             }
             after = names.getLast();
-        }
-    }
-
-    private boolean append(String name, long number, byte[] bytes) {
-        var payload = new PlainJournal.Packed(0, FORMAT, bytes);
-        try {
-            await(journal.append(List.of(
-                    new PlainJournal.Entry(name, number, System.currentTimeMillis(), writer, "", payload, null))));
-            return true;
-        } catch (KontorException e) {
-            if (Code.WRITE_CONFLICT.is(e.code())) {
-                return false;
-            }
-            throw e;
         }
     }
 

@@ -2,32 +2,36 @@ package kontor.store.content;
 
 import static kontor.kernel.port.Futures.await;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.PendingErasure;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.JournalStore;
-import org.jspecify.annotations.Nullable;
+import kontor.store.journal.PlainJournal;
+import kontor.store.spi.ForwardingReads;
 
 /**
  * Records a write's references to files before it passes the write on, so that no stored reference is unknown to the sweep. A write without
  * references passes at once, unless an earlier one of its shard is still waiting.
  */
-public final class ReferringWrites {
-    private final JournalStore store;
+public final class ReferringWrites extends ForwardingReads {
     private final PlacedFiles files;
     private final Supplier<Model> model;
     private final Supplier<List<PendingErasure>> afterForgetting;
@@ -35,56 +39,41 @@ public final class ReferringWrites {
     /** By shard, the moment at which its last waiting write is passed on. */
     private final Map<Integer, CompletableFuture<?>> waiting = new ConcurrentHashMap<>();
 
-    private ReferringWrites(
+    /**
+     * Creates the store that shards are to use in place of one that encrypts.
+     *
+     * @param afterForgetting is run before forgetting a person completes, may block, and returns what is left of the files
+     */
+    public ReferringWrites(
             JournalStore store,
             PlacedFiles files,
             Supplier<Model> model,
             Supplier<List<PendingErasure>> afterForgetting) {
-        this.store = store;
+        super(store);
         this.files = files;
         this.model = model;
         this.afterForgetting = afterForgetting;
     }
 
-    /**
-     * Returns the store that shards are to use in place of one that encrypts.
-     *
-     * @param afterForgetting is run before forgetting a person completes, may block, and returns what is left of the files
-     */
-    public static JournalStore around(
-            JournalStore store,
-            PlacedFiles files,
-            Supplier<Model> model,
-            Supplier<List<PendingErasure>> afterForgetting) {
-        var writes = new ReferringWrites(store, files, model, afterForgetting);
-        return (JournalStore) Proxy.newProxyInstance(
-                JournalStore.class.getClassLoader(),
-                new Class<?>[] {JournalStore.class},
-                (_, method, arguments) -> writes.call(method, arguments));
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        return afterWaiting(() -> inner.own(shard));
     }
 
-    private @Nullable Object call(Method method, Object[] arguments) throws Throwable {
-        try {
-            return switch (method.getName()) {
-                case "write" -> write((Write) arguments[0]);
-                case "own" -> afterWaiting(() -> store.own((int) arguments[0]));
-                case "settled" -> afterWaiting(store::settled);
-                case "forget" -> forget((String) arguments[0], (String) arguments[1]);
-                default -> method.invoke(store, arguments);
-            };
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
+    @Override
+    public CompletionStage<Void> settled() {
+        return afterWaiting(inner::settled);
     }
 
-    private CompletionStage<Void> write(Write write) {
+    @Override
+    public CompletionStage<Void> write(Write write) {
         if (!files.areUsed()) {
-            return store.write(write);
+            return inner.write(write);
         }
         var references = References.in(write, model.get());
         int shard = write instanceof Stored stored ? stored.shard() : ((ShardRecord) write).shard();
         if (references.isEmpty() && !waiting.containsKey(shard)) {
-            return store.write(write);
+            return inner.write(write);
         }
         var passed = new CompletableFuture<CompletionStage<Void>>();
         var before = Objects.requireNonNullElse(waiting.put(shard, passed), CompletableFuture.allOf());
@@ -99,7 +88,7 @@ public final class ReferringWrites {
                 32,
                 one -> CompletableFuture.runAsync(
                         () -> files.record(one.getKey(), one.getValue()), Thread::startVirtualThread)));
-        return store.write(write);
+        return inner.write(write);
     }
 
     private <T> CompletionStage<T> afterWaiting(Supplier<CompletionStage<T>> call) {
@@ -108,9 +97,82 @@ public final class ReferringWrites {
                 .thenCompose(Supplier::get);
     }
 
-    private CompletionStage<Outcome> forget(String noun, String id) {
-        return store.forget(noun, id)
+    @Override
+    public CompletionStage<Outcome> forget(String noun, String id) {
+        return inner.forget(noun, id)
                 .thenApplyAsync(
                         outcome -> PendingErasure.addTo(outcome, afterForgetting.get()), Thread::startVirtualThread);
+    }
+
+    // --- calls that store no reference to a file
+
+    @Override
+    public Store forPeople() {
+        return inner.forPeople();
+    }
+
+    @Override
+    public PlainJournal plain() {
+        return inner.plain();
+    }
+
+    @Override
+    public Archive archive() {
+        return inner.archive();
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> claim(Claim claim) {
+        return inner.claim(claim);
+    }
+
+    @Override
+    public CompletionStage<Void> release(Claim claim) {
+        return inner.release(claim);
+    }
+
+    @Override
+    public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
+        return inner.embed(noun, id, version, vector);
+    }
+
+    @Override
+    public CompletionStage<Boolean> reserveFile(String file, String person) {
+        return inner.reserveFile(file, person);
+    }
+
+    @Override
+    public CompletionStage<Void> releaseFile(String file, String person) {
+        return inner.releaseFile(file, person);
+    }
+
+    @Override
+    public CompletionStage<Long> prune(Instant before) {
+        return inner.prune(before);
+    }
+
+    @Override
+    public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
+        return inner.rebuild(noun, progress);
+    }
+
+    @Override
+    public void adopt(Model model) {
+        inner.adopt(model);
+    }
+
+    @Override
+    public void adopt(Collection<NounModel> nouns) {
+        inner.adopt(nouns);
+    }
+
+    @Override
+    public void refill(Instant after) {
+        inner.refill(after);
+    }
+
+    @Override
+    public void close() {
+        inner.close();
     }
 }

@@ -11,10 +11,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Objects;
+import kontor.files.PrivateFiles;
 import kontor.kernel.file.NewFile;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.PrivateFiles;
 
 /** A file's content on the node's own disk, until it is complete and in its place. Closing deletes it. */
 final class Spool implements AutoCloseable {

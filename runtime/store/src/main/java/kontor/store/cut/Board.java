@@ -4,22 +4,21 @@ import static kontor.kernel.port.Futures.await;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import kontor.kernel.message.Wire;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Entry;
 import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.JournalName;
+import kontor.store.spi.Journals;
 
 /**
  * The part of the store's journal in which a backup and the nodes talk. Orders and enlistments are events, because only one writer may
  * get a number. Reports are snapshots, which cost no agreement. All calls block.
  */
 record Board(PlainJournal journal) {
-    private static final String ORDERS = "kontor|cut";
+    private static final String ORDERS = JournalName.BACKUP_BOARD.text();
     private static final String ROLL = ORDERS + "|nodes";
 
     /** Whether a name in the journal is the board's, and so no part of a backup. */
@@ -104,17 +103,7 @@ record Board(PlainJournal journal) {
     }
 
     private boolean append(String actor, long number, byte[] content) {
-        // By the writer's id a store recognizes its own write after a lost answer.
-        var entry = new Entry(actor, number, 0, UUID.randomUUID().toString(), "", packed(content), null);
-        try {
-            await(journal.append(List.of(entry)));
-            return true;
-        } catch (KontorException e) {
-            if (Code.WRITE_CONFLICT.is(e.code())) {
-                return false;
-            }
-            throw e;
-        }
+        return Journals.tryAppend(journal, actor, number, 0, packed(content));
     }
 
     private static Packed packed(byte[] content) {

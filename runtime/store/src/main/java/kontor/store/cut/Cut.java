@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import kontor.kernel.backend.Parallel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.Heartbeat;
+import kontor.store.spi.NodeSign;
 
 /**
  * Copies a shared store as it was at one instant, while its nodes write. The nodes survive a crash at any instant, so the store is
@@ -29,7 +31,7 @@ final class Cut {
     private static final List<Duration> HOLDS =
             Stream.of(2, 2, 3, 3, 5, 5, 8, 8).map(Duration::ofSeconds).toList();
 
-    /** If no node answers for this long, none is running. */
+    /** If no node answers or signs for this long, none is running. */
     private static final Duration ROLL_CALL = Duration.ofSeconds(5);
 
     /** The time for which shards may be without an owner that answers; longer than a failover. */
@@ -109,6 +111,8 @@ final class Cut {
     private boolean awaitOwners(Lead lead, Roll roll) {
         var since = timing.elapsed();
         var sequences = sequences();
+        var sign = new NodeSign(board.journal());
+        var nodes = new Heartbeat(timing::elapsed, sign.read());
         boolean told = false;
         while (true) {
             lead.check();
@@ -119,7 +123,7 @@ final class Cut {
                 return true;
             }
             // Shards that move on without a word belong to older nodes, which a claim would disturb.
-            if (roll.isEmpty() && timing.passed(ROLL_CALL, since) && sequences.equals(sequences())) {
+            if (roll.isEmpty() && nodes.hasStopped(sign.read(), ROLL_CALL) && sequences.equals(sequences())) {
                 roll.close();
                 return false;
             }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import kontor.store.cut.Report.State;
+import kontor.store.spi.Heartbeat;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of one attempt, as their reports show them to the backup. */
@@ -25,7 +26,7 @@ final class Roll {
     private final class Node {
         long reports;
         Report last = new Report(List.of(), State.BUSY, 0, Map.of(), 0);
-        Duration heardAt = timing.elapsed();
+        final Heartbeat heartbeat = new Heartbeat(timing::elapsed, 0L);
         boolean silent;
 
         /** The node's report when the copy began, with only the shards whose newest epoch it had. */
@@ -40,7 +41,6 @@ final class Roll {
         void read(Report report) {
             reports++;
             last = report;
-            heardAt = timing.elapsed();
             kept = report.state() == State.KEPT ? report.hold() : kept;
             lapsed = report.state() == State.LAPSED ? report.hold() : lapsed;
             if (first != null) {
@@ -120,7 +120,7 @@ final class Roll {
                 next = board.report(number, node.reports + 1)) {
             node.read(next.get());
         }
-        node.silent = timing.passed(SILENCE, node.heardAt);
+        node.silent = node.heartbeat.hasStopped(node.reports, SILENCE);
     }
 
     private static void requireAsBefore(Report first, Report report) {

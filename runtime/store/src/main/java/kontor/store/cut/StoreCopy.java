@@ -19,6 +19,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.archive.StoreArchive;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalName;
 
 /** Copies the items of a store into the pieces of an archive. */
 final class StoreCopy implements Copy {
@@ -122,7 +123,7 @@ final class StoreCopy implements Copy {
 
     // Only nodes write the other names: those of a program's own actors, of which there may be many.
     private Map<String, Long> highestNumbers() {
-        var names = new ArrayList<>(List.of("personal"));
+        var names = new ArrayList<>(List.of(JournalName.PERSONAL.text()));
         var prefix = "kontor|";
         var page = await(journal.actors(prefix, Parallel.PAGE));
         while (true) {

@@ -2,23 +2,17 @@ package kontor.store.cut;
 
 import static kontor.kernel.port.Futures.await;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
-import java.util.stream.Collectors;
+import kontor.kernel.archive.Archive;
 import kontor.kernel.archive.Key;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
@@ -26,25 +20,21 @@ import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Write;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.ForwardingReads;
 
-/**
- * Lets a node take part in the backups of its shared store. Each public instance method replaces the store's method with the same
- * signature, and passes it through the {@link WriteGate}; a proxy hands all other calls to the store. A new kind of write needs its method
- * here.
- */
-public final class WatchedWrites {
-    private static final Map<Method, Method> REPLACED = Arrays.stream(WatchedWrites.class.getDeclaredMethods())
-            .filter(method -> Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
-            .collect(Collectors.toMap(WatchedWrites::replaced, method -> method));
-
+/** Lets a node take part in the backups of its shared store, by passing each write through the {@link WriteGate}. */
+public final class WatchedWrites extends ForwardingReads {
     private final JournalStore store;
-    private final WriteGate gate = new WriteGate();
+    private final WriteGate gate;
     private final Participant participant;
     private final PlainJournal journal;
 
-    private WatchedWrites(JournalStore store) {
+    /** Writes to {@code store}, and reads from a view of it. */
+    private WatchedWrites(JournalStore store, JournalStore reads, WriteGate gate, Participant participant) {
+        super(reads);
         this.store = store;
-        this.participant = new Participant(new Shards.Of(store), new Board(store.plain()), gate, Timing.SYSTEM);
+        this.gate = gate;
+        this.participant = participant;
         this.journal = new WatchedJournal(store.plain(), gate);
     }
 
@@ -54,56 +44,43 @@ public final class WatchedWrites {
     }
 
     static JournalStore around(JournalStore store) {
-        var watched = new WatchedWrites(store);
-        watched.participant.start();
-        return watched.proxy(store);
+        var gate = new WriteGate();
+        var participant = new Participant(new Shards.Of(store), new Board(store.plain()), gate, Timing.SYSTEM);
+        participant.start();
+        return new WatchedWrites(store, store, gate, participant);
     }
 
-    private static Method replaced(Method own) {
-        try {
-            return JournalStore.class.getMethod(own.getName(), own.getParameterTypes());
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException(own + " replaces no method of the store", e);
-        }
-    }
-
-    private JournalStore proxy(Store reads) {
-        InvocationHandler calls = (_, method, arguments) -> {
-            var own = REPLACED.get(method);
-            try {
-                return own == null ? method.invoke(reads, arguments) : own.invoke(this, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        };
-        return (JournalStore)
-                Proxy.newProxyInstance(JournalStore.class.getClassLoader(), new Class<?>[] {JournalStore.class}, calls);
-    }
-
+    @Override
     public Store forPeople() {
-        return proxy(store.forPeople());
+        return new WatchedWrites(store, (JournalStore) store.forPeople(), gate, participant);
     }
 
+    @Override
     public PlainJournal plain() {
         return journal;
     }
 
+    @Override
     public CompletionStage<Long> own(int shard) {
         return participant.own(shard);
     }
 
+    @Override
     public CompletionStage<Void> write(Write write) {
         return gate.write(() -> texts(withLanes(store.archive().keys(write))), () -> store.write(write));
     }
 
+    @Override
     public CompletionStage<Optional<String>> claim(Claim claim) {
         return gate.write(() -> texts(List.of(store.archive().key(claim))), () -> store.claim(claim));
     }
 
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return gate.write(() -> texts(List.of(store.archive().key(claim))), () -> store.release(claim));
     }
 
+    @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
         return gate.write(
                 () -> texts(List.of(store.archive().vectorKey(noun, id))),
@@ -111,33 +88,62 @@ public final class WatchedWrites {
     }
 
     /** Takes its place behind the writes that are held back. */
+    @Override
     public CompletionStage<Void> settled() {
         return gate.write(List::of, store::settled);
     }
 
+    @Override
     public CompletionStage<Long> prune(Instant before) {
         return gate.afterBackup(() -> store.prune(before));
     }
 
+    @Override
     public CompletionStage<Long> rebuild(String noun, LongConsumer progress) {
         return gate.migrate(() -> store.rebuild(noun, progress));
     }
 
+    @Override
     public void adopt(Collection<NounModel> nouns) {
         migrate(() -> store.adopt(nouns));
     }
 
+    @Override
     public void adopt(Model model) {
         migrate(() -> store.adopt(model));
     }
 
+    @Override
     public void refill(Instant after) {
         migrate(() -> store.refill(after));
     }
 
+    @Override
     public void close() {
         participant.close();
         store.close();
+    }
+
+    // The layer above erases, through the writes of this one.
+    @Override
+    public CompletionStage<Outcome> forget(String noun, String id) {
+        return store.forget(noun, id);
+    }
+
+    @Override
+    public CompletionStage<Boolean> reserveFile(String file, String person) {
+        return store.reserveFile(file, person);
+    }
+
+    @Override
+    public CompletionStage<Void> releaseFile(String file, String person) {
+        return store.releaseFile(file, person);
+    }
+
+    // A node only reads from it; a move or a restore fills a store that has no node.
+    @Override
+    public Archive archive() {
+        return store.archive();
     }
 
     private void migrate(Runnable migration) {

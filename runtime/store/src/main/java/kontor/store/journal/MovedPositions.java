@@ -7,6 +7,7 @@ import kontor.kernel.archive.ItemWriter.Renumbered;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.journal.PlainJournal.Packed;
 import kontor.store.journal.PlainJournal.Snapshot;
+import kontor.store.spi.JournalName;
 
 /**
  * Internal: the positions that one move has given to the messages of the log, for those who still hold the earlier ones. Each snapshot is
@@ -17,7 +18,7 @@ import kontor.store.journal.PlainJournal.Snapshot;
 public record MovedPositions(PlainJournal journal, int move) {
     /** Returns the name in the journal of the positions of a move. */
     public static String name(int move) {
-        return "kontor|positions|" + move;
+        return JournalName.POSITIONS.of(Integer.toString(move));
     }
 
     /** Records the positions of some messages, which follow all that are recorded. */

@@ -3,11 +3,9 @@ package kontor.store.journal;
 import static kontor.kernel.port.Futures.await;
 
 import java.security.SecureRandom;
-import java.util.List;
-import java.util.UUID;
 import kontor.kernel.access.Signer;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
+import kontor.store.spi.JournalName;
+import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * message does. The first node that needs it makes it. Internal.
  */
 public final class StoreSecret {
-    private static final String NAME = "kontor|link-secret";
+    private static final String NAME = JournalName.LINK_SECRET.text();
     private static final int BYTES = 32;
 
     private final PlainJournal journal;
@@ -48,14 +46,7 @@ public final class StoreSecret {
     private void propose() {
         var fresh = new byte[BYTES];
         new SecureRandom().nextBytes(fresh);
-        var entry = new PlainJournal.Entry(
-                NAME, 1, 0, UUID.randomUUID().toString(), "", new PlainJournal.Packed(0, "", fresh), null);
-        try {
-            await(journal.append(List.of(entry)));
-        } catch (KontorException e) {
-            if (!Code.WRITE_CONFLICT.is(e.code())) {
-                throw e;
-            }
-        }
+        // If another node was faster, its secret counts.
+        Journals.tryAppend(journal, NAME, 1, 0, new PlainJournal.Packed(0, "", fresh));
     }
 }

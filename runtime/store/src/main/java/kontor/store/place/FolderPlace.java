@@ -11,15 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
+import kontor.files.AtomicFiles;
+import kontor.files.FileLookup;
+import kontor.files.PrivateFiles;
 
 /** A place whose items are the files below a folder. Each is written and synced under another name first. */
 final class FolderPlace implements Place {
@@ -83,7 +83,7 @@ final class FolderPlace implements Place {
             root.makeFolder(parent(file));
             boolean isStored = true;
             if (replaces) {
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+                AtomicFiles.rename(part, file);
             } else {
                 isStored = link(part, file);
             }

@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
+import kontor.files.FileLookup;
+import kontor.files.PrivateFiles;
 
 /**
  * The top folder of a {@link FolderPlace}, with the files that are being written. Their folder also shows that the place is there: an

@@ -1,12 +1,7 @@
 package kontor.store.spi;
 
-import static kontor.kernel.port.Futures.await;
-
-import java.util.List;
 import java.util.function.UnaryOperator;
-import kontor.kernel.message.Wire;
 import kontor.store.journal.PlainJournal;
-import kontor.store.journal.PlainJournal.Entry;
 
 /**
  * A small value in a store's journal that rarely changes. Each version is an entry, which only one node can append. All calls block.
@@ -14,33 +9,32 @@ import kontor.store.journal.PlainJournal.Entry;
  * @param initial the value until the first change
  */
 public record JournalDocument<T>(PlainJournal journal, String name, Class<T> type, T initial) {
-    private static final int PAGE = 100;
-
     public T read() {
-        return valueOf(newest());
+        return versions().value().orElse(initial);
     }
 
     /** Applies a change to the newest version, and writes nothing if the value stays the same. Returns the result. */
     public T update(UnaryOperator<T> change) {
+        var versions = versions();
         while (true) {
-            var entries = newest();
-            var before = valueOf(entries);
-            var after = change.apply(before);
-            long next = entries.isEmpty() ? 1 : entries.getLast().sequence() + 1;
-            if (after.equals(before) || Journals.tryAppend(journal, name, next, Wire.write(after, type))) {
+            // Read first: a version that is written in between must take the next number, and not be overwritten.
+            long deleted = versions.highest();
+            var before = versions.newerThan(0).orElseGet(() -> new DocumentVersions.Version<>(deleted, initial));
+            var after = change.apply(before.value());
+            if (after.equals(before.value()) || versions.tryWrite(before.number() + 1, after)) {
                 return after;
             }
         }
     }
 
-    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
-    private List<Entry> newest() {
-        return await(journal.read(name, Math.max(1, await(journal.highest(name))), Long.MAX_VALUE, PAGE));
+    /** Deletes the document, which then has its initial value again. */
+    public void delete() {
+        var versions = versions();
+        versions.deleteUpTo(
+                versions.newerThan(0).map(DocumentVersions.Version::number).orElse(0L));
     }
 
-    private T valueOf(List<Entry> entries) {
-        return entries.isEmpty()
-                ? initial
-                : Wire.read(entries.getLast().payload().bytes(), type);
+    private DocumentVersions<T> versions() {
+        return new DocumentVersions<>(journal, name, type);
     }
 }

@@ -3,11 +3,11 @@ package kontor.node.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.function.Predicate;
+import kontor.sdk.spi.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +18,7 @@ public final class EventFollower {
     /** The number of recent messages that are searched for a starting point. */
     private static final int START = 100;
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    private static final Backoff BACKOFF = Backoff.ofMillis(200, 10_000);
 
     private final NodeClient client;
     private final @Nullable String type;
@@ -47,13 +46,14 @@ public final class EventFollower {
         if (since != null && !showSince(since, reader)) {
             return;
         }
-        var pause = FIRST_PAUSE;
+        int failures = 1;
         while (true) {
             var before = shown;
             if (!readConnection(reader)) {
                 return;
             }
-            pause = shown > before ? FIRST_PAUSE : doubled(pause);
+            failures = shown > before ? 1 : failures + 1;
+            var pause = BACKOFF.pause(failures);
             err.println("the connection broke; retrying in " + pause.toMillis() + " ms");
             NodeClient.pause(pause);
         }
@@ -148,10 +148,5 @@ public final class EventFollower {
         return from == null
                 ? Map.of("Accept", EventStreamReader.TYPE)
                 : Map.of("Accept", EventStreamReader.TYPE, "Last-Event-ID", from);
-    }
-
-    private static Duration doubled(Duration pause) {
-        var doubled = pause.multipliedBy(2);
-        return doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kontor.files.PrivateFiles;
 import kontor.node.Businesses;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
@@ -17,7 +18,6 @@ import kontor.node.config.NodeConfig;
 import kontor.node.move.SqlFiles;
 import kontor.node.release.Candidate;
 import kontor.sdk.KontorException;
-import kontor.store.files.PrivateFiles;
 import kontor.store.spi.Diagnosis;
 import org.jspecify.annotations.Nullable;
 

@@ -20,6 +20,7 @@ import kontor.node.cli.client.ProblemException;
 import kontor.node.transfer.ImportFile;
 import kontor.node.transfer.ImportFile.Item;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -195,6 +196,6 @@ public final class ImportUploader {
     }
 
     private static void backOff(int attempt) {
-        NodeClient.pause(Duration.ofMillis(200L << Math.min(attempt, 6)));
+        NodeClient.pause(Backoff.ofMillis(200, 12_800).pause(attempt + 1));
     }
 }

@@ -1,6 +1,5 @@
 package kontor.ingress.routes.operations;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -10,6 +9,7 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.apache.commons.collections4.map.LRUMap;
 
 /**
  * Caches the replies to operations (retry, cancel, pause, …) by {@code Idempotency-Key}, so that the same key gets the
@@ -18,14 +18,9 @@ import kontor.sdk.spi.Code;
 public final class IdempotentReplies {
     private static final int MAX_ENTRIES = 10_000;
 
-    private final Map<String, FirstRequest> entries = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, FirstRequest> eldest) {
-            return size() > MAX_ENTRIES;
-        }
-    };
+    // Strictly the most recent: a cache that admits by frequency would drop the new keys, which are the ones that are
+    // repeated.
+    private final Map<String, FirstRequest> entries = new LRUMap<>(MAX_ENTRIES, 16);
 
     private record FirstRequest(String operation, CompletableFuture<Reply> reply) {}
 

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import kontor.ingress.WorkbookWriter;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.QueryString;
@@ -40,6 +38,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
+import kontor.node.transfer.WorkbookExport;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +75,7 @@ public final class TableRoutes {
         routes.add(Route.of("GET", "/sums/{noun}", sums, this::sums));
         var workbook = new Route.Doc(
                 "The matching rows as an .xlsx file", List.of("where", "sort", "columns"), null, 200, null);
-        ServiceLoader.load(WorkbookWriter.class, TableRoutes.class.getClassLoader())
-                .findFirst()
-                .ifPresent(writer ->
-                        routes.add(Route.of("GET", "/workbooks/{noun}", workbook, call -> workbook(call, writer))));
+        routes.add(Route.of("GET", "/workbooks/{noun}", workbook, this::workbook));
         return routes.stream()
                 .map(route -> route.needs(RequiredAccess.noun(READ)))
                 .toList();
@@ -117,19 +113,19 @@ public final class TableRoutes {
         }
     }
 
-    private Reply workbook(Call call, WorkbookWriter writer) {
+    private Reply workbook(Call call) {
         var noun = context.noun(call.variable("noun"));
         var columns = columns(noun, call.query().text("columns"));
         long count = Futures.await(context.store().count(noun.name(), DbRoutes.where(call, noun)));
-        if (count > WorkbookWriter.MAX_ROWS) {
+        if (count > WorkbookExport.MAX_ROWS) {
             throw new KontorException(
                     Code.TOO_MANY_ROWS_TO_DOWNLOAD,
-                    count + " rows match, and a sheet holds " + WorkbookWriter.MAX_ROWS
+                    count + " rows match, and a sheet holds " + WorkbookExport.MAX_ROWS
                             + "; narrow the condition, or use ./kontor export --csv");
         }
         var rows = rows(call, noun, row -> cells(row, columns));
         var shape = new Shape.Struct(Object.class, columns, false);
-        return Reply.streamed(WORKBOOK, out -> writer.write(noun.name(), shape, rows, out))
+        return Reply.streamed(WORKBOOK, out -> WorkbookExport.writeAll(noun.name(), shape, rows, out))
                 .with(
                         HeaderNames.CONTENT_DISPOSITION,
                         "attachment; filename*=UTF-8''" + UrlPaths.encode(noun.name()) + ".xlsx");

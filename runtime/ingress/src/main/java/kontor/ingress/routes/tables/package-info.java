@@ -3,7 +3,9 @@
  * through the store's pages of rows, so they work on every store and on personal fields. Begin with
  * {@link kontor.ingress.routes.tables.TableRoutes}.
  */
+@ApiStatus.Internal
 @NullMarked
 package kontor.ingress.routes.tables;
 
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

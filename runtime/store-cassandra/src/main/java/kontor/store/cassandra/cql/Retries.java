@@ -7,13 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 
 /** Retries unanswered requests for as long as the store is open. Only for requests that are safe to repeat. */
 public final class Retries {
-    private static final long FIRST_MILLIS = 50;
-    private static final long MAX_MILLIS = 2_000;
-    private static final int DOUBLINGS = 10;
+    private static final Backoff BACKOFF = Backoff.ofMillis(50, 2_000);
     private volatile boolean closed;
 
     /** Sends a request until it succeeds or fails permanently. */
@@ -36,7 +35,7 @@ public final class Retries {
 
     /** Returns the delay before a retry: 50 ms for the first (0), doubling up to 2 s. */
     public static Duration delay(int failures) {
-        return Duration.ofMillis(Math.min(MAX_MILLIS, FIRST_MILLIS << Math.min(failures, DOUBLINGS)));
+        return BACKOFF.pause(failures + 1);
     }
 
     private static Executor delayed(int failures) {

@@ -6,9 +6,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import kontor.files.FileLookup;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.files.FileLookup;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import kontor.files.PrivateFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.log.LogReplay;
@@ -18,7 +19,6 @@ import kontor.store.embedded.sqlite.DiskErrors;
 import kontor.store.embedded.sqlite.LoggedStatements;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.sqlite.Sqlite;
-import kontor.store.files.PrivateFiles;
 import kontor.store.spi.ContinuousBackup.Restored;
 import org.jspecify.annotations.Nullable;
 

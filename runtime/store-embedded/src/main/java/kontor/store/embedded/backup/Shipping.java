@@ -2,6 +2,8 @@ package kontor.store.embedded.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -10,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.backup.BackupHealth.Job;
 import org.slf4j.Logger;
@@ -128,7 +131,8 @@ public final class Shipping implements AutoCloseable {
 
     private void keep() {
         var delay = plan.upkeep();
-        var backoff = plan.pieces();
+        var backoff = new Backoff(plan.pieces(), Collections.max(List.of(plan.pieces(), plan.upkeep())));
+        int failures = 0;
         while (pause(wakeUpkeep, delay.toNanos()) && !upkeepStopped) {
             var head = shipper.head();
             if (head == null) {
@@ -137,14 +141,13 @@ public final class Shipping implements AutoCloseable {
             try {
                 delay = upkeep.run(head) ? plan.upkeep() : SOON;
                 health.succeeded(Job.UPKEEP);
-                backoff = plan.pieces();
+                failures = 0;
             } catch (Throwable e) {
                 if (!upkeepStopped) {
                     health.failed(Job.UPKEEP, e);
                 }
                 // A base is expensive, so the pauses between its attempts grow.
-                delay = backoff;
-                backoff = backoff.compareTo(plan.upkeep()) < 0 ? backoff.multipliedBy(2) : backoff;
+                delay = backoff.pause(++failures);
             }
         }
     }

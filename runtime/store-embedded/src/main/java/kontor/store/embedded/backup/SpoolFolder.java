@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.UUID;
-import kontor.store.files.FileLookup;
-import kontor.store.files.PrivateFiles;
+import kontor.files.FileLookup;
+import kontor.files.PrivateFiles;
 
 /** The folder {@code spool} in a data folder: the backup's waiting changes, its unfinished base, and three small files. */
 record SpoolFolder(Path path) {

@@ -3,9 +3,9 @@ package kontor.store.embedded.sqlite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.zip.CRC32;
+import kontor.files.AtomicFiles;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.sqlite.SQLiteJDBCLoader;
@@ -82,14 +82,7 @@ public final class SqliteLibrary {
             var file = version.resolve(name);
             // The file is not synced, so a power cut can leave it with the right size and other bytes.
             if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
-                var part = Files.createTempFile(version, name, ".part");
-                try {
-                    Files.write(part, content);
-                    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-                } finally {
-                    // On a full disk, each start would otherwise leave another partial file.
-                    Files.deleteIfExists(part);
-                }
+                AtomicFiles.replaceUnsynced(file, part -> Files.write(part, content));
             }
             return version.toAbsolutePath();
         }

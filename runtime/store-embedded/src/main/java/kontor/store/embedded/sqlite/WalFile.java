@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
-import kontor.store.files.FileLookup;
+import kontor.files.FileLookup;
 
 /**
  * Reads a write-ahead log (WAL) as SQLite would, and continues past the point where SQLite would stop

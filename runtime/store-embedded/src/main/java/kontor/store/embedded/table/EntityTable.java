@@ -3,7 +3,6 @@ package kontor.store.embedded.table;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,20 +17,14 @@ import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
+import org.apache.commons.collections4.map.LRUMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writes entities: their events and their rows. */
 public final class EntityTable {
     private static final int MAX_CACHED = 65_536;
     private final SqlConnection db;
-    private final Map<Key, Head> heads = new LinkedHashMap<>(1024, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Head> eldest) {
-            return size() > MAX_CACHED;
-        }
-    };
+    private final Map<Key, Head> heads = new LRUMap<>(MAX_CACHED, 1024);
     private final Map<Integer, Long> lastRows = new HashMap<>();
     private final RecentRows<String> longChanges = new RecentRows<>(String::length);
     private long last;

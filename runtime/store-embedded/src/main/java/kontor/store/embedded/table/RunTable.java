@@ -2,7 +2,6 @@ package kontor.store.embedded.table;
 
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.StepText;
+import org.apache.commons.collections4.map.LRUMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of runs. */
@@ -28,15 +28,15 @@ public final class RunTable {
     private static final int MAX_LONG_EVENTS = 4;
 
     private final SqlConnection db;
-    private final Map<String, Known> recent = new LinkedHashMap<>(1024, 0.75f, true) {
+    private final Map<String, Known> recent = new LRUMap<>(MAX_CACHED, 1024) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Known> eldest) {
-            if (size() > MAX_CACHED && eldest.getKey().compareTo(allKnownAfter) > 0) {
+        protected boolean removeLRU(LinkEntry<String, Known> eldest) {
+            if (eldest.getKey().compareTo(allKnownAfter) > 0) {
                 allKnownAfter = eldest.getKey();
             }
-            return size() > MAX_CACHED;
+            return true;
         }
     };
     private final Map<String, Integer> openRunDeltas = new HashMap<>();

@@ -1,0 +1,83 @@
+package kontor.kernel.run.replay;
+
+import java.util.ArrayList;
+import java.util.List;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Undo;
+import kontor.sdk.Lambdas.Task;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The compensations that an attempt has collected, and whether it is running them. */
+public final class Compensations {
+    private final @Nullable StepRecord marker;
+    private final List<Task> registered = new ArrayList<>();
+    private final List<StepRecord> steps;
+    private boolean begun;
+
+    /** Looks for the marker among the run's own steps. */
+    Compensations(List<StepRecord> steps) {
+        this.steps = steps;
+        marker = markerIn(steps);
+    }
+
+    private static @Nullable StepRecord markerIn(List<StepRecord> steps) {
+        for (var step : steps) {
+            if (StepKind.UNDOING.is(step)) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    /** Whether the body is only replayed to collect the compensations: no step is carried out. */
+    boolean isReplaying() {
+        return marker != null && !begun;
+    }
+
+    /** Whether the compensations are running. */
+    public boolean isCompensating() {
+        return begun;
+    }
+
+    /** Whether a step of the body was not done when the run failed, whatever is recorded at its index by now. */
+    boolean isBeyond(int step) {
+        return marker != null && !begun && step >= Undo.open(marker);
+    }
+
+    /** Whether the run has failed by stalling, and has registered no compensation from this step on. */
+    boolean areAllOfStalledBody(int next) {
+        return isReplaying()
+                && Code.STALLED.is(Undo.error(marker()).code())
+                && steps.stream().noneMatch(step -> step.index() >= next && StepKind.UNDO.is(step));
+    }
+
+    void register(Task compensation) {
+        registered.add(compensation);
+    }
+
+    int count() {
+        return registered.size();
+    }
+
+    StepRecord marker() {
+        if (marker == null) {
+            throw new IllegalStateException("the run is not to be undone");
+        }
+        return marker;
+    }
+
+    /** Begins to compensate, and returns the index of the first compensating step. */
+    int begin() {
+        begun = true;
+        return marker().index() + 1;
+    }
+
+    /** Runs the compensations in reverse order. */
+    void runAll() throws Exception {
+        for (var one : registered.reversed()) {
+            one.run();
+        }
+    }
+}

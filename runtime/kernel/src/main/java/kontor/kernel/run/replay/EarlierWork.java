@@ -1,0 +1,285 @@
+package kontor.kernel.run.replay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.personal.Erasure;
+import kontor.kernel.run.Branches;
+import kontor.kernel.run.Doubts;
+import kontor.kernel.run.Refusals;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps that a batch has done before it lost a message. The body now runs with a shorter list, so its steps cannot be matched
+ * by their indexes. A step that was done is not done again; where that cannot be told, the run stops for an operator.
+ */
+public final class EarlierWork {
+    private final Mentions mentions;
+    private final boolean distrustsAnswers;
+    private final Map<String, List<Earlier>> byAction = new HashMap<>();
+    private final Set<String> doneForSome = new HashSet<>();
+    private int count;
+    private int passed;
+    private boolean isUnknown;
+
+    /** The verdict on a step of the body. */
+    sealed interface Verdict {
+        /** It has not been done. */
+        record New() implements Verdict {}
+
+        /** It was done, and has this record. */
+        record Done(StepRecord step) implements Verdict {}
+
+        /** It is a call whose answer is unknown or erased, and is made again with the key of this step of this run. */
+        record Again(String run, int index, StepRecord step) implements Verdict {}
+
+        /** It may have been done. */
+        record Unsure() implements Verdict {}
+    }
+
+    private enum Role {
+        EFFECT,
+        READ,
+        PAUSE,
+        NONE
+    }
+
+    /** A step by the place where it was first made, with the record that it has last had. */
+    private static final class Earlier {
+        final String run;
+        final int index;
+        final int position;
+        StepRecord step;
+        String hash = "";
+        int lineup;
+
+        Earlier(String run, StepRecord step, int position) {
+            this.run = run;
+            this.index = step.index();
+            this.step = step;
+            this.position = position;
+        }
+
+        boolean hasLostRequest() {
+            return step.hash().equals(Erasure.HASH) && step.request().isNull();
+        }
+
+        boolean hasAnswer() {
+            return step.outcome() instanceof Outcome.Done(var value)
+                    && !(step.hash().equals(Erasure.HASH) && (value.isNull() || value.isArray()));
+        }
+
+        // An open call is left out: it has failed, and would be retried anyway.
+        boolean hadEffect() {
+            return step.outcome() != null
+                    || Doubts.recorded(step) != null
+                    || StepKind.ASK.is(step)
+                    || StepKind.EACH.is(step)
+                    || Branches.begin(step);
+        }
+    }
+
+    /** With {@code distrustsAnswers}, the answer to a longer list is not copied: it may quote a person who has left. */
+    public EarlierWork(Mentions mentions, boolean distrustsAnswers) {
+        this.mentions = mentions;
+        this.distrustsAnswers = distrustsAnswers;
+    }
+
+    /** Whether a batch may have had an effect with this step, or would wait again without it. */
+    public static boolean counts(StepRecord step) {
+        var role = role(StepKind.of(step));
+        return StepKind.UNDOING.is(step) || ((role == Role.EFFECT || role == Role.PAUSE) && !wasRefused(step));
+    }
+
+    private static Role role(StepKind kind) {
+        return switch (kind) {
+            case CREATE,
+                    UPSERT,
+                    UPDATE,
+                    DELETE,
+                    WRITE,
+                    FORGET,
+                    EMBED,
+                    EACH,
+                    ALL,
+                    FIRST,
+                    SEND,
+                    ASK,
+                    NEXT,
+                    CALL,
+                    STEP,
+                    SQL,
+                    UNKNOWN -> Role.EFFECT;
+            case GET,
+                    FIND,
+                    CREATED_AT,
+                    LIST,
+                    SEARCH,
+                    COUNT,
+                    SUM,
+                    MIN,
+                    MAX,
+                    COUNT_BY,
+                    SUM_BY,
+                    ARRIVED,
+                    SETTING,
+                    SQL_QUERY -> Role.READ;
+            case SLEEP -> Role.PAUSE;
+            case ROW, BRANCH, SETTLED, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED ->
+                Role.NONE;
+        };
+    }
+
+    // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
+    private static boolean wasRefused(StepRecord step) {
+        return step.outcome() instanceof Outcome.Refused(var code, var _)
+                && !step.hasGivenUp()
+                && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
+    }
+
+    // --- collecting
+
+    /** Adds the steps of a run, oldest first. */
+    public void add(String run, List<StepRecord> steps) {
+        int lineup = 0;
+        for (var step : steps) {
+            if (StepKind.UNDONE.is(step)) {
+                byAction.clear();
+                isUnknown = false;
+                lineup = -1;
+            } else if (StepKind.UNDOING.is(step)) {
+                doubtAll();
+            } else if (StepKind.BATCH.is(step)) {
+                lineup = ++count;
+            } else if (lineup >= 0 && role(StepKind.of(step)) != Role.NONE && !wasRefused(step)) {
+                add(run, step, lineup);
+            }
+        }
+    }
+
+    /** Notes that any effect may have happened: a record is gone, or its effects were undone in part. */
+    public void doubtAll() {
+        isUnknown = true;
+    }
+
+    // A step that a later line-up has taken over has kept its start.
+    private void add(String run, StepRecord step, int lineup) {
+        var same = byAction.computeIfAbsent(action(step.kind(), step.target()), _ -> new ArrayList<>());
+        var earlier = same.stream()
+                .filter(one -> one.lineup != lineup && one.step.startedAt().equals(step.startedAt()))
+                .filter(one -> one.step.target().equals(step.target()))
+                .findFirst()
+                .orElse(null);
+        if (earlier == null) {
+            earlier = new Earlier(run, step, ++count);
+            same.add(earlier);
+        }
+        earlier.step = step;
+        earlier.lineup = lineup;
+        // The stored hash is erased with the answer, too.
+        earlier.hash =
+                StepKind.of(step).hash(step.target(), Doubts.without(step).request());
+    }
+
+    private static String action(String kind, String target) {
+        return kind + " " + target.split("/", 2)[0];
+    }
+
+    // --- matching
+
+    /**
+     * Judges the body's next step.
+     *
+     * @param byChance whether the body has drawn ids or random numbers, which differ from the earlier ones
+     */
+    Verdict take(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
+        if (isUnknown) {
+            return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
+        }
+        var action = action(kind.word(), target);
+        var same = byAction.get(action);
+        if (same == null) {
+            return new Verdict.New();
+        }
+        if (kind.isOwnCode()) {
+            // No record says which messages its body has worked on.
+            return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
+        }
+        var exact = first(same.stream().filter(one -> one.hash.equals(hash)).toList());
+        return switch (role(kind)) {
+            case READ -> observed(same, exact);
+            case PAUSE -> observed(same, first(same));
+            case NONE -> new Verdict.New();
+            case EFFECT -> {
+                var about = mentions.present(mentions.in(target, request));
+                var verdict = exact != null ? effect(same, exact, true) : similar(same, target, about, byChance);
+                if (!about.isEmpty() && !mentions.areAll(about)) {
+                    doneForSome.add(action);
+                }
+                yield verdict;
+            }
+        };
+    }
+
+    private static @Nullable Earlier first(List<Earlier> steps) {
+        return steps.isEmpty() ? null : steps.getFirst();
+    }
+
+    private static Verdict observed(List<Earlier> same, @Nullable Earlier found) {
+        same.remove(found);
+        return found != null && found.hasAnswer() ? new Verdict.Done(found.step) : new Verdict.New();
+    }
+
+    private Verdict effect(List<Earlier> same, Earlier found, boolean exact) {
+        same.remove(found);
+        passed = Math.max(passed, found.position);
+        var isCall = StepKind.CALL.is(found.step);
+        var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
+        // The results of branches are steps of their own, which a copy of this one would lack.
+        if (found.hasAnswer() && !mayQuote && !Branches.begin(found.step)) {
+            return new Verdict.Done(found.step);
+        }
+        if (isCall && Doubts.recorded(found.step) == null) {
+            return new Verdict.Again(found.run, found.index, found.step);
+        }
+        return found.hadEffect() ? new Verdict.Unsure() : new Verdict.New();
+    }
+
+    // Steps before the last match belong to messages that have left: the body has gone past them.
+    private Verdict similar(List<Earlier> same, String target, Set<JsonNode> about, boolean byChance) {
+        for (var one : same) {
+            var isCandidate = one.position > passed
+                    && one.hadEffect()
+                    && (byChance || one.step.target().equals(target));
+            if (isCandidate && !isAboutOthers(one, about)) {
+                return !byChance && isSame(one, about) ? effect(same, one, false) : new Verdict.Unsure();
+            }
+        }
+        return new Verdict.New();
+    }
+
+    private boolean isAboutOthers(Earlier one, Set<JsonNode> about) {
+        var named = mentions.in(one.step.target(), one.step.request());
+        return !one.hasLostRequest() && !named.isEmpty() && !about.isEmpty() && Collections.disjoint(named, about);
+    }
+
+    private boolean isSame(Earlier one, Set<JsonNode> about) {
+        var step = one.step;
+        if (StepKind.NEXT.is(step) || StepKind.EACH.is(step)) {
+            return false;
+        }
+        if (one.hasLostRequest()) {
+            return mentions.isOfPresentSubject(step.target())
+                    || (mentions.areAll(about) && !doneForSome.contains(action(step.kind(), step.target())));
+        }
+        return !about.isEmpty() && about.equals(mentions.present(mentions.in(step.target(), step.request())));
+    }
+}

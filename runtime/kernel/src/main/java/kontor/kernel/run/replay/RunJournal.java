@@ -1,0 +1,559 @@
+package kontor.kernel.run.replay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import kontor.kernel.Limits;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.port.WriteSizes;
+import kontor.kernel.run.Doubts;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.RunHost.Outgoing;
+import kontor.kernel.run.RunHost.Progress;
+import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.Trial;
+import kontor.kernel.run.Undo;
+import kontor.kernel.run.replay.EarlierWork.Verdict;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal of one attempt: it returns the recorded steps during a replay, and buffers new steps until they are
+ * recorded. No effect leaves the shard before everything that the run has observed is durable.
+ */
+public final class RunJournal {
+    /** The maximum number of steps of a run, and separately of its compensation. */
+    static final int MAX_STEPS = 10_000;
+
+    /** More ids than a run generates before or during its compensation. */
+    private static final int CHANCES = 1 << 20;
+
+    private final RunHost host;
+    private final EachLevels levels;
+    private final Compensations compensations;
+    private final PersonalSteps personal;
+    private final Map<Integer, StepRecord> recorded = new HashMap<>();
+    private final List<StepRecord> unrecordedSteps = new ArrayList<>();
+    private final List<Outgoing> sends = new ArrayList<>();
+    private final StepMatch match;
+    private final WindDown windDown;
+    private final int forced;
+    private final boolean hasOwnCode;
+    /** Null once it is known that the code fits. */
+    private @Nullable Trial trial;
+
+    /** Null unless the run is a batch that has lost a message. */
+    private @Nullable EarlierWork earlier;
+
+    private Lineup lineup = Lineup.FIRST;
+    private Verdict.@Nullable Again repeatedCall;
+
+    private boolean observed;
+    private long unrecordedBytes;
+    private int next;
+    private int skipped;
+    private int chance;
+
+    // The step that was begun last. Steps do not nest, so it needs no object of its own.
+    private int index;
+    private StepKind kind = StepKind.UNKNOWN;
+    private String target = "";
+    private String hash = "";
+    private JsonNode request = NullNode.getInstance();
+
+    RunJournal(Ticket ticket, EachLevels levels, RunHost host, Model code, @Nullable Trial trial) {
+        this.match = new StepMatch(code);
+        this.forced = ticket.run().release().forced();
+        this.trial = trial;
+        this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
+        this.host = host;
+        this.windDown = new WindDown(ticket, host);
+        this.levels = levels;
+        this.compensations = new Compensations(ticket.steps());
+        this.personal = new PersonalSteps(ticket, levels, host);
+        levels.prefix().forEach(step -> recorded.put(step.index(), step));
+        for (var step : ticket.steps()) {
+            if (!StepKind.DISCARDED.is(step)) {
+                recorded.put(step.index(), step);
+            }
+        }
+        beginAt(0);
+    }
+
+    // A run that was compensated and then retried restarts after the compensation, with new step indexes and ids.
+    private void beginAt(int from) {
+        next = from;
+        if (recorded.isEmpty()) {
+            return;
+        }
+        recorded.values().stream()
+                .filter(step -> StepKind.UNDONE.is(step) && step.index() >= from && step.index() < levels.nextEach())
+                .sorted(Comparator.comparingInt(StepRecord::index))
+                .forEach(marker -> {
+                    skipped += Undo.next(marker) - next;
+                    next = Undo.next(marker);
+                    chance += CHANCES;
+                });
+        // So does a batch that has lost a message, at its last line-up.
+        recorded.values().stream()
+                .filter(step -> step.index() >= from && Lineup.of(step).again())
+                .forEach(step -> skipTo(step.index()));
+    }
+
+    private void skipTo(int step) {
+        skipped += Math.max(0, step - next);
+        next = Math.max(next, step);
+        chance += CHANCES;
+    }
+
+    /** Starts the body of a batch again, behind all recorded steps. */
+    public void restart() {
+        skipTo(Collections.max(recorded.keySet()) + 1);
+    }
+
+    /** From now on, a step that the batch has done before its current line-up is not done again. */
+    public void follow(EarlierWork work, Lineup current) {
+        earlier = work;
+        lineup = current;
+    }
+
+    @Nullable
+    public StepRecord recordedAt(int step) {
+        return recorded.get(step);
+    }
+
+    PersonalSteps personal() {
+        return personal;
+    }
+
+    /** The index of the next step. */
+    public int next() {
+        return next;
+    }
+
+    /** Enters the row of the {@code each} at the next step, and returns the row's id. */
+    public String enterRow() {
+        var id = levels.enter();
+        beginAt(next + 1);
+        return id;
+    }
+
+    /** Returns a number that no other call of this run gets. */
+    int chance() {
+        return chance++;
+    }
+
+    // --- steps
+
+    /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
+    @Nullable
+    public StepRecord begin(StepKind kind, String target, JsonNode request) {
+        // A run that is cancelled during a step must still register the compensation of that step.
+        advance(kind != StepKind.UNDO);
+        this.kind = kind;
+        this.target = target;
+        this.request = request;
+        this.hash = kind.hash(target, request);
+        var before = replay(index, kind, target, request);
+        repeatedCall = null;
+        return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
+    }
+
+    // Replayed steps are judged too, so that each earlier step is matched once in all attempts together.
+    private @Nullable StepRecord withEarlier(EarlierWork work, @Nullable StepRecord before) {
+        var verdict = work.take(kind, target, request, hash, chance % CHANCES != 0);
+        repeatedCall = verdict instanceof Verdict.Again again ? again : null;
+        if (before != null) {
+            return before;
+        }
+        return switch (verdict) {
+            case Verdict.Done(var done) -> {
+                var copy = new StepRecord(
+                        index,
+                        done.kind(),
+                        target,
+                        hash,
+                        request,
+                        done.outcome(),
+                        done.startedAt(),
+                        done.endedAt(),
+                        done.attempts());
+                add(copy);
+                observed = true;
+                yield copy;
+            }
+            case Verdict.Again again -> again.step().reopened(index, hash, request);
+            case Verdict.New _ when !(lineup.cutOff() && writesEntity()) -> null;
+            case Verdict.New _, Verdict.Unsure _ -> {
+                requireConsent();
+                yield null;
+            }
+        };
+    }
+
+    private boolean writesEntity() {
+        return !kind.callsOutside() && kind.repeated() == StepKind.Repeated.IF_REFUSED;
+    }
+
+    private void requireConsent() {
+        if (!lineup.repeats()) {
+            finish(new End.Stopped(
+                    Code.BATCH_MAY_REPEAT,
+                    "the batch has lost a message, and may have done its next step (" + kind + " " + target
+                            + ") before that. Look at its steps; retry the run to do it regardless"));
+        }
+    }
+
+    /** The call of an earlier line-up that the current step repeats; null for any other step. */
+    Verdict.@Nullable Again repeatedCall() {
+        return repeatedCall;
+    }
+
+    /** The index of the current step. */
+    public int index() {
+        return index;
+    }
+
+    /** The hash of the current step's kind, target and request. */
+    String hash() {
+        return hash;
+    }
+
+    /** Moves on to the next index, after checking the limits and whether the run was cancelled. */
+    void advance() {
+        advance(true);
+    }
+
+    private void advance(boolean mayBeCancelled) {
+        if (next - skipped >= MAX_STEPS) {
+            end(new End.Stopped(
+                    Code.TOO_MANY_STEPS,
+                    "the run has " + MAX_STEPS + " steps, which is the limit; split its work with each(...) or send"));
+        }
+        if (unrecordedBytes > Limits.PROGRESS) {
+            flush();
+        }
+        if (mayBeCancelled) {
+            host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+        }
+        index = next++;
+    }
+
+    /** Passes the steps of a kind that the shard has recorded after the current one, and returns them. */
+    public List<StepRecord> takeFollowing(StepKind kind) {
+        var following = new ArrayList<StepRecord>();
+        for (var step = recorded.get(next); step != null && kind.is(step); step = recorded.get(++next)) {
+            following.add(step);
+            exemptNext();
+        }
+        return following;
+    }
+
+    /** Keeps the next step from counting towards {@link #MAX_STEPS}. */
+    public void exemptNext() {
+        skipped++;
+    }
+
+    private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {
+        var before = compensations.isBeyond(step) ? null : recorded.get(step);
+        if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
+            differs(match.difference(Doubts.without(before), kind, target, request));
+            finish(
+                    new End.Stopped(
+                            Code.REPLAY_DIFFERS,
+                            "the code behaves differently when it is replayed: step " + step + " was recorded as "
+                                    + brief(before.kind(), before.target(), before.request())
+                                    + ", now the code asks for " + brief(kind.word(), target, request)
+                                    + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run"));
+        }
+        if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
+            compensate();
+        }
+        if (before == null || before.outcome() == null) {
+            endOfRecord();
+            if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
+                finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
+            }
+            host.precedent().begins(step, kind, target, request, hash);
+        }
+        if (before == null) {
+            requireFits("the request", step, kind, target, request);
+            host.began(kind.word());
+        }
+        return before;
+    }
+
+    private static String brief(String kind, String target, JsonNode request) {
+        return Excerpts.brief(kind + " " + target + " " + Json.text(request));
+    }
+
+    private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
+        return match.isSameAction(before, kind, target)
+                && (isForced(before) || match.isSameRequest(Doubts.without(before), request));
+    }
+
+    /** Whether an operator has let a step count as done, whatever its values were. */
+    public boolean isForced(StepRecord step) {
+        return step.index() < forced;
+    }
+
+    /** Stops a branch whose code does not lead to the place where its parent started it. Never returns. */
+    public void diverge(String reason) {
+        differs(reason);
+        finish(new End.Stopped(
+                Code.REPLAY_DIFFERS,
+                "the code behaves differently when it is replayed: " + reason
+                        + ". The items must be the same, and in the same order, at each replay: sort those of a set"));
+    }
+
+    // --- the trial of other code
+
+    /** Rejects the code on trial, and then never returns. Does nothing for code that the run follows. */
+    public void differs(String reason) {
+        if (trial != null) {
+            trial.differs(reason);
+        }
+    }
+
+    private void endOfRecord() {
+        var over = trial;
+        if (over != null) {
+            if (!levels.isOwn()) {
+                over.differs("step " + levels.nextEach() + " was the each(...) of this row");
+            }
+            trial = null;
+            over.fits();
+        }
+    }
+
+    private void requireAllReplayed(End end) {
+        if (trial == null) {
+            return;
+        }
+        var left = compensations.isBeyond(next) ? null : recorded.get(next);
+        if (left != null) {
+            differs("step " + next + " was " + StepMatch.brief(left.kind(), left.target()) + ", now the code "
+                    + (end instanceof End.Returned ? "ends" : "fails") + " before it");
+        } else if (end instanceof End.Threw(var code, var _) && Code.BODY_MISFIT.is(code)) {
+            differs("the answer to step " + (next - 1) + " does not fit its new record");
+        }
+    }
+
+    /** Checks, for code on trial, that a recorded entity has everything that the code's record type requires. */
+    public void requireComplete(Shape.Struct shape, JsonNode entity) {
+        if (trial != null && hasOwnCode) {
+            Misfits.unreadable(shape, entity)
+                    .forEach(misfit -> differs(
+                            "in the answer to step " + (next - 1) + ", " + misfit.path() + " " + misfit.problem()));
+        }
+    }
+
+    /** Checks, for code on trial, that a recorded result lacks nothing. The supplier names what it lacks, or returns null. */
+    public void requireComplete(Supplier<@Nullable String> lacking) {
+        var path = trial != null && hasOwnCode ? lacking.get() : null;
+        if (path != null) {
+            differs("the answer to step " + (next - 1) + " has no '" + path
+                    + "': give it a @Default, or make it @Nullable; if it was renamed, say @Was");
+        }
+    }
+
+    /**
+     * Checks, for code on trial, that this is the {@code each} that the row's parent recorded, and not another one in
+     * its place.
+     */
+    void requireEach(String noun, JsonNode where) {
+        var each = recorded.get(next);
+        if (trial != null && each != null && !isEquivalent(each, StepKind.EACH, noun, where)) {
+            differs(match.difference(each, StepKind.EACH, noun, where));
+        }
+    }
+
+    // --- recording
+
+    /** Whether the next step is recorded, and of another kind. */
+    public boolean continuesOtherThan(StepKind kind) {
+        var step = recorded.get(next);
+        return levels.isNext(next) || (step != null && !kind.is(step));
+    }
+
+    /** Whether the next step is recorded, and of another kind or target. */
+    public boolean continuesOtherThan(StepKind kind, String target) {
+        return continuesOtherThan(kind)
+                || (recorded.get(next) instanceof StepRecord step
+                        && !step.target().equals(target));
+    }
+
+    /** Returns the time when the next step first began: now, unless it is recorded. */
+    Instant nextStartedAt() {
+        var step = recorded.get(next);
+        return step == null ? host.clock() : step.startedAt();
+    }
+
+    private void requireFits(String part, int step, StepKind kind, String target, JsonNode value) {
+        long bytes = Sizes.of(value);
+        if (Sizes.isTooDeep(value, bytes)) {
+            finish(new End.Stopped(
+                    Code.STEP_TOO_LARGE, Sizes.tooDeep(part + " of step " + step + " (" + kind + " " + target + ")")));
+        }
+        if (bytes > Limits.VALUE) {
+            var what = part + " of step " + step + " (" + kind + " " + target + ")";
+            finish(new End.Stopped(
+                    Code.STEP_TOO_LARGE,
+                    Limits.exceeded(what, bytes, Limits.VALUE) + "; ask for less, or use each(...)"));
+        }
+    }
+
+    private void add(StepRecord step) {
+        long bytes = WriteSizes.step(step);
+        if (bytes > Limits.VALUE && step.outcome() instanceof Done(var value)) {
+            requireFits("the answer", step.index(), StepKind.of(step), step.target(), value);
+        }
+        unrecordedBytes += bytes;
+        unrecordedSteps.add(step);
+        personal.see(step);
+        host.stepped(step);
+    }
+
+    /** Adds the current step as under way. */
+    public void addOpen(Instant startedAt, int attempts) {
+        addOpen(request, startedAt, attempts);
+    }
+
+    /** Adds the current step as under way, with notes in its request. */
+    public void addOpen(JsonNode noted, Instant startedAt, int attempts) {
+        add(StepRecord.open(index, kind.word(), target, hash, noted, startedAt, attempts));
+    }
+
+    /** Adds the current step with a value that was known as soon as the step began. */
+    void addDone(JsonNode value) {
+        var at = host.clock();
+        add(new StepRecord(index, kind.word(), target, hash, request, new Done(value), at, at, 1));
+    }
+
+    /** Adds the current step with an outcome that the run has observed: no later effect may precede its record. */
+    public void addObserved(Outcome outcome, Instant startedAt, int attempts) {
+        addObserved(request, outcome, startedAt, attempts);
+    }
+
+    /** Adds the current step with an observed outcome, and with notes in its request. */
+    public void addObserved(JsonNode noted, Outcome outcome, Instant startedAt, int attempts) {
+        add(new StepRecord(index, kind.word(), target, hash, noted, outcome, startedAt, host.clock(), attempts));
+        observed = true;
+    }
+
+    /** Records the new steps if the run has observed an outcome among them. */
+    public void flushObserved() {
+        if (observed) {
+            flush();
+        }
+    }
+
+    public void flush() {
+        host.record(take());
+    }
+
+    void outgoing(Outgoing send) {
+        unrecordedBytes += WriteSizes.message(send.message());
+        sends.add(send);
+    }
+
+    private Progress take() {
+        var progress = new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends));
+        unrecordedSteps.clear();
+        sends.clear();
+        observed = false;
+        unrecordedBytes = 0;
+        return progress;
+    }
+
+    // --- compensation
+
+    public Compensations compensations() {
+        return compensations;
+    }
+
+    /** Compensates now if the body has stalled and has no further compensation: its replay would stall again. */
+    void compensateIfStalled() {
+        if (compensations.areAllOfStalledBody(next)) {
+            compensate();
+        }
+    }
+
+    // Abandons the body at this point, because nothing may be thrown through the author's code. Never returns.
+    private void compensate() {
+        next = compensations.begin();
+        skipped = next;
+        chance += CHANCES / 2;
+        AttemptBody all = () -> {
+            compensations.runAll();
+            return Json.of(null);
+        };
+        var end = all.ended(false, host.provisions().secrets());
+        if (end instanceof End.Returned) {
+            unrecordedSteps.add(Undo.done(compensations.marker(), compensations.count(), next, host.clock()));
+            finish(new End.Undone(Undo.error(compensations.marker())));
+        }
+        finish(end);
+    }
+
+    // --- the end of the attempt
+
+    /** Gives up the thread. Never returns. */
+    void suspend(Suspension reason) {
+        host.suspend(take(), reason);
+        throw new IllegalStateException("a suspended run continued");
+    }
+
+    /**
+     * Ends the body, which has finished or reached its limit. A replay for compensation continues with the
+     * compensations. Never returns.
+     */
+    public void end(End end) {
+        if (end instanceof End.Returned && levels.isBranch() && !levels.isOwn()) {
+            diverge("it ends before step " + levels.nextEach() + ", which started this branch");
+        }
+        if (compensations.isReplaying()) {
+            requireAllReplayed(end);
+            compensate();
+        }
+        finish(end);
+    }
+
+    /** Ends the attempt. Never returns. */
+    public void finish(End end) {
+        requireAllReplayed(end);
+        endOfRecord();
+        // A refused last step is retried, not replayed. A refusal that the author caught and continued after stays
+        // recorded.
+        var failed = end instanceof End.Threw
+                && !unrecordedSteps.isEmpty()
+                && unrecordedSteps.getLast().outcome() instanceof Refused;
+        if (failed) {
+            unrecordedSteps.removeLast();
+        }
+        // The answer may need all the room that a record has left.
+        if (end instanceof End.Returned && unrecordedBytes > Limits.PROGRESS) {
+            flush();
+        }
+        host.finish(take(), end);
+        throw new IllegalStateException("a finished run continued");
+    }
+}

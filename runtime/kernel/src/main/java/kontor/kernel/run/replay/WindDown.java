@@ -1,0 +1,44 @@
+package kontor.kernel.run.replay;
+
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Ticket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses where a run stops that was cancelled and is to compensate, or that has passed its timeout. It begins no new effect. But it finishes a step that may have had
+ * its effect, and continues through the reads after it, so that it reaches that step's {@code undo}.
+ */
+final class WindDown {
+    private final RunHost host;
+    private final boolean wasCancelled;
+
+    /** Whether the previous attempt may have taken the next step without recording its outcome. */
+    private boolean isInDoubt;
+
+    WindDown(Ticket ticket, RunHost host) {
+        this.host = host;
+        this.wasCancelled = ticket.run().isCancelling();
+        this.isInDoubt = ticket.interrupted();
+    }
+
+    /** Must see every step without a recorded outcome. {@code open} is its record if it has begun before. */
+    boolean stopsBefore(StepKind kind, @Nullable StepRecord open) {
+        boolean mayHaveHappened = isInDoubt
+                && (kind.callsOutside()
+                        ? open != null
+                        : kind == StepKind.SEND || kind.repeated() == StepKind.Repeated.IF_REFUSED);
+        // Only sends can precede an unrecorded write.
+        isInDoubt &= kind == StepKind.SEND;
+        return (wasCancelled || host.isStopping())
+                && !(mayHaveHappened || hasNoEffect(kind) || (kind == StepKind.ASK && open != null));
+    }
+
+    private static boolean hasNoEffect(StepKind kind) {
+        return kind == StepKind.UNDO
+                || kind == StepKind.CLOCK
+                || kind == StepKind.CALENDAR
+                || kind.repeated() == StepKind.Repeated.ALWAYS;
+    }
+}

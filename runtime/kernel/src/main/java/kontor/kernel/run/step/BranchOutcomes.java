@@ -1,0 +1,205 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.Limits;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.Branches;
+import kontor.kernel.run.Branches.Stop;
+import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.replay.Excerpts;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.StoreRefusal;
+import kontor.kernel.run.replay.Values;
+import kontor.sdk.KontorException;
+import kontor.sdk.Refusal;
+import kontor.sdk.Retry;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The outcomes of the branches of one step, as the parent has recorded them, and the exception that follows from them. */
+final class BranchOutcomes {
+    /** The pauses between two looks at branches that an operator has retried. */
+    private static final Retry LOOKS = new Retry(Integer.MAX_VALUE, Duration.ofSeconds(1), Duration.ofHours(1));
+
+    private final BranchCall<?, ?> call;
+    private final JsonNode summary;
+    private final boolean answers;
+    private final RunHost host;
+    private final Steps steps;
+
+    /** By item, in the order of their ends. */
+    private final Map<Integer, Ended> ended = new LinkedHashMap<>();
+
+    private record Ended(int item, String run, Outcome outcome) {
+        Refused error() {
+            return (Refused) outcome;
+        }
+    }
+
+    /** Takes the steps that follow the one with this summary. */
+    BranchOutcomes(BranchCall<?, ?> call, JsonNode summary, boolean answers, RunHost host, Steps steps) {
+        this.call = call;
+        this.summary = summary;
+        this.answers = answers;
+        this.host = host;
+        this.steps = steps;
+        for (var step : steps.journal().takeFollowing(StepKind.BRANCH)) {
+            put(Integer.parseInt(step.target()), Branches.runOf(step), Objects.requireNonNull(step.outcome()));
+        }
+    }
+
+    private void put(int item, String run, Outcome outcome) {
+        ended.put(item, new Ended(item, run, outcome));
+    }
+
+    /** Returns null for a branch that has not completed. */
+    @Nullable
+    JsonNode result(int item) {
+        var one = ended.get(item);
+        return one != null && one.outcome() instanceof Done(var result) ? result : null;
+    }
+
+    @Nullable
+    JsonNode firstResult() {
+        return ended.keySet().stream()
+                .map(this::result)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<Ended> failures() {
+        return ended.values().stream()
+                .filter(one -> one.outcome() instanceof Refused)
+                .sorted(Comparator.comparingInt(Ended::item))
+                .toList();
+    }
+
+    // --- exceptions
+
+    /** Throws if outcomes were dropped for their size. */
+    void requireComplete() {
+        if (summary.path(Branches.STOPPED).asText().equals(Json.wireName(Stop.RESULTS_TOO_LARGE))) {
+            throw new KontorException(
+                    Code.INVALID_BRANCHES,
+                    "the results of " + call.title() + " have more than " + Limits.BRANCH_RESULTS + " bytes after "
+                            + ended.size() + " of " + call.items().size()
+                            + " branches, and the others were stopped; let each branch store its data, and return an id");
+        }
+    }
+
+    void requireAll() {
+        requireInTime();
+        lookAgain();
+        if (!failures().isEmpty()) {
+            throw failure();
+        }
+    }
+
+    void requireOne() {
+        if (firstResult() == null) {
+            requireInTime();
+            lookAgain();
+        }
+        if (firstResult() == null) {
+            throw failure();
+        }
+    }
+
+    private void requireInTime() {
+        int late = call.items().size() - ended.size();
+        if (late > 0) {
+            throw new KontorException(
+                    Code.BRANCHES_TIMED_OUT,
+                    late + " of " + call.items().size() + " branches of " + call.title()
+                            + " had not ended at its timeout, and were stopped; allow more time, catch this, or"
+                            + " continue without them by using atOnce(n).timeout(…).partial()");
+        }
+    }
+
+    // By item, not by time: the same branches give the same exception. A failure needs attention, so it goes first.
+    private KontorException failure() {
+        var failures = failures();
+        var failed = failures.stream().filter(one -> !isRefusal(one.error())).findFirst();
+        if (failed.isEmpty()) {
+            var refused = failures.getFirst().error();
+            return Code.REFUSED_BY_RULE.is(refused.code()) ? new Refusal(refused.detail()) : refused.thrown();
+        }
+        var error = failed.get().error();
+        return new KontorException(
+                Code.BRANCHES_FAILED,
+                failures.size() + " of " + call.items().size() + " branches of " + call.title()
+                        + " did not complete; item " + failed.get().item() + " has ended with " + error.code() + " ("
+                        + Excerpts.brief(error.detail()) + ") in run "
+                        + failed.get().run()
+                        + ". Remove the cause, and retry this run");
+    }
+
+    private boolean isRefusal(Refused error) {
+        return Refusals.isAnswer(error.code(), answers) && !Code.PERSON_FORGOTTEN.is(error.code());
+    }
+
+    // --- branches that an operator has retried
+
+    // The last look is a read, so a manual retry of this run repeats it.
+    private void lookAgain() {
+        int pauses = 0;
+        while (!failures().isEmpty() && (call.kind() == StepKind.ALL || firstResult() == null)) {
+            var failures = failures();
+            var request = Json.object();
+            failures.forEach(one -> request.withArrayProperty(Branches.RUNS).add(one.run()));
+            var seen = Values.done(steps.read(StepKind.FAILURES, "", request, _ -> new Done(look(failures))));
+            if (seen.has("changed")) {
+                seen.get("changed").forEach(item -> readAgain(Objects.requireNonNull(ended.get(item.asInt()))));
+            } else if (seen.has("retried")) {
+                steps.sleep(steps.deadline(LOOKS.pause(++pauses)));
+            } else {
+                return;
+            }
+        }
+    }
+
+    private JsonNode look(List<Ended> failures) {
+        var seen = Json.object();
+        for (var one : failures) {
+            var run = StoreRefusal.await(host, stored(one)).orElse(null);
+            if (run != null && !run.state().ended()) {
+                seen.withArrayProperty("retried").add(one.item());
+            } else if (run != null && !Branches.outcome(run).equals(one.outcome())) {
+                seen.withArrayProperty("changed").add(one.item());
+            }
+        }
+        return seen;
+    }
+
+    private void readAgain(Ended before) {
+        steps.journal().exemptNext();
+        var outcome = steps.read(
+                StepKind.BRANCH,
+                Integer.toString(before.item()),
+                Branches.naming(before.run()),
+                _ -> StoreRefusal.await(host, stored(before))
+                        .filter(run -> run.state().ended())
+                        .map(Branches::outcome)
+                        .orElse(before.outcome()));
+        put(before.item(), before.run(), outcome);
+    }
+
+    private CompletionStage<Optional<RunRecord>> stored(Ended branch) {
+        return host.store().parked(branch.run(), -1).thenApply(found -> found.map(active -> active.run()));
+    }
+}

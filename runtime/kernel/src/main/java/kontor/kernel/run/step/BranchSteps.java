@@ -1,0 +1,178 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import kontor.kernel.Limits;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.run.BranchPlan;
+import kontor.kernel.run.Branches;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.replay.RunJournal;
+import kontor.kernel.run.replay.Steps;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code all} and {@code first} as steps. A branch is a child run like the row of an {@code each}: it replays its parent
+ * up to the step, and there executes the body for its item.
+ */
+public final class BranchSteps {
+    private static final String FORM = "form";
+
+    private final boolean answers;
+    private final RunHost host;
+    private final Steps steps;
+    private final RunJournal journal;
+
+    public BranchSteps(boolean answers, RunHost host, Steps steps) {
+        this.answers = answers;
+        this.host = host;
+        this.steps = steps;
+        this.journal = steps.journal();
+    }
+
+    public <T, R extends @Nullable Object> List<@Nullable R> all(BranchCall<T, R> call) {
+        var form = form(call);
+        var outcomes = outcomes(call);
+        if (!call.options().isPartial()) {
+            outcomes.requireAll();
+        }
+        return IntStream.range(0, call.items().size())
+                .<@Nullable R>mapToObj(item -> value(outcomes.result(item), call.type(), form))
+                .toList();
+    }
+
+    public <T, R extends @Nullable Object> @Nullable R first(BranchCall<T, R> call) {
+        if (call.items().isEmpty() && !call.options().isPartial()) {
+            throw invalid("first(...) was given no items, so it can have no result; test the list with isEmpty()");
+        }
+        var form = form(call);
+        var outcomes = outcomes(call);
+        if (!call.options().isPartial()) {
+            outcomes.requireOne();
+        }
+        return value(outcomes.firstResult(), call.type(), form);
+    }
+
+    private <R extends @Nullable Object> @Nullable R value(@Nullable JsonNode result, Class<R> type, Form form) {
+        if (result == null) {
+            return null;
+        }
+        var value = result.path(Branches.VALUE);
+        return Json.as(form.hasChanged() ? BranchValues.translated(value, type, journal) : value, type);
+    }
+
+    /** The form of the results that the branches were started for, and that of the running code's class. */
+    private record Form(String recorded, String own) {
+        boolean hasChanged() {
+            return !recorded.equals(own);
+        }
+    }
+
+    private Form form(BranchCall<?, ?> call) {
+        var own = BranchValues.form(call.type());
+        var before = journal.recordedAt(journal.next());
+        return new Form(before == null ? own : before.request().path(FORM).asText(), own);
+    }
+
+    // --- the parent
+
+    private <T, R extends @Nullable Object> BranchOutcomes outcomes(BranchCall<T, R> call) {
+        requireAllowed(call);
+        if (steps.levels().isNext(journal.next())) {
+            branch(call);
+        }
+        var summary = await(call);
+        var outcomes = new BranchOutcomes(call, summary, answers, host, steps);
+        outcomes.requireComplete();
+        return outcomes;
+    }
+
+    private void requireAllowed(BranchCall<?, ?> call) {
+        if (journal.compensations().isCompensating()) {
+            throw new KontorException(
+                    Code.NOT_ALLOWED_IN_UNDO,
+                    call.title() + " is not allowed inside undo(...); use a loop, or send a message");
+        }
+        if (call.items().size() > Limits.BRANCHES) {
+            throw invalid(call.title() + " was given " + call.items().size() + " items; at most " + Limits.BRANCHES
+                    + " are taken. Give each branch several, or use each(...)");
+        }
+    }
+
+    private JsonNode await(BranchCall<?, ?> call) {
+        var request = request(call);
+        if (call.items().isEmpty()) {
+            return steps.send(call.kind(), "", request, _ -> Json.object());
+        }
+        var timeout = call.options().timeout();
+        var until = timeout == null ? null : steps.deadline(timeout).due();
+        return steps.suspend(
+                call.kind(),
+                "",
+                request,
+                step -> new Suspension.Branch(step, BranchPlan.of(call.kind(), request), until));
+    }
+
+    // A step is known by its items. Other code may have other options, and may read the results as another class.
+    private JsonNode request(BranchCall<?, ?> call) {
+        var request = Json.object();
+        var before = journal.recordedAt(journal.next());
+        if (before != null && before.request() instanceof ObjectNode recorded) {
+            request.setAll(recorded);
+        } else {
+            request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));
+        }
+        var items = request.putArray(BranchPlan.ITEMS);
+        IntStream.range(0, call.items().size()).forEach(item -> items.add(item(call, item)));
+        long bytes = Sizes.of(request);
+        if (bytes > Limits.VALUE) {
+            throw invalid(Limits.exceeded("the list of " + call.title(), bytes, Limits.VALUE)
+                    + "; pass ids, and let each branch read its own data");
+        }
+        return request;
+    }
+
+    private static JsonNode item(BranchCall<?, ?> call, int item) {
+        return BranchValues.item(call.items().get(item), "item " + item + " of " + call.title());
+    }
+
+    private static KontorException invalid(String detail) {
+        return new KontorException(Code.INVALID_BRANCHES, detail);
+    }
+
+    // --- a branch
+
+    // The parent's steps have been replayed up to here; the rest of this run is its own branch. Never returns.
+    private <T, R extends @Nullable Object> void branch(BranchCall<T, R> call) {
+        var step = Objects.requireNonNull(journal.recordedAt(journal.next()));
+        var form = form(call);
+        int item = Integer.parseInt(journal.enterRow());
+        if (!call.kind().is(step) || item >= call.items().size() || !hasItem(call, step, item)) {
+            journal.diverge("step " + step.index() + " was " + step.kind() + "(...) with another item " + item);
+        }
+        // The parent may stay with its release, and must then be able to read the result.
+        if (form.hasChanged()) {
+            journal.differs("the branches of step " + step.index() + " had results of another form");
+        }
+        steps.end(false, () -> {
+            var value = BranchValues.result(
+                    call.body().run(call.items().get(item)), call.type(), "branch " + item + " of " + call.title());
+            return steps.personal().withQuotations(Json.object().set(Branches.VALUE, value));
+        });
+    }
+
+    // Only its own item, so that a branch does not pay for the length of the list.
+    private boolean hasItem(BranchCall<?, ?> call, StepRecord step, int item) {
+        return journal.isForced(step)
+                || Equivalence.test(step.request().path(BranchPlan.ITEMS).path(item), item(call, item));
+    }
+}

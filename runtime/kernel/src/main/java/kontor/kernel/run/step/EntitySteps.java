@@ -1,0 +1,276 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import kontor.kernel.Limits;
+import kontor.kernel.entity.CommandTranslation;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.model.Translation;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.StoreRefusal;
+import kontor.kernel.run.replay.Values;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.FilterTranslation;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Change;
+import kontor.sdk.words.Sort;
+import kontor.sdk.words.Where;
+
+/** The verbs of {@code db} as steps, in JSON. */
+public final class EntitySteps {
+    /** A size in bytes above the limit of a step's answer. At this size no more rows are read, and the answer is refused. */
+    private static final long OVER_LIMIT = Limits.VALUE + 1L;
+
+    private final Ticket ticket;
+    private final RuleModel rule;
+    private final RunHost host;
+    private final Steps steps;
+
+    public EntitySteps(Ticket ticket, RuleModel rule, RunHost host, Steps steps) {
+        this.ticket = ticket;
+        this.rule = rule;
+        this.host = host;
+        this.steps = steps;
+    }
+
+    public NounModel noun(String name) {
+        var noun = steps.code().noun(name);
+        if (noun == null) {
+            throw new KontorException(
+                    Code.NOUN_NOT_LOADED, name + " is not a noun of a loaded vocabulary (rule " + rule.name() + ")");
+        }
+        return noun;
+    }
+
+    // --- writing
+
+    public JsonNode create(NounModel noun, JsonNode entity) {
+        var state = state(noun, entity);
+        return Values.done(step(StepKind.CREATE, noun, idOf(state), state, new EntityCommand.Create(state)));
+    }
+
+    public JsonNode put(NounModel noun, JsonNode entity) {
+        var state = state(noun, entity);
+        return Values.done(step(StepKind.UPSERT, noun, idOf(state), state, new EntityCommand.Put(state)));
+    }
+
+    private ObjectNode state(NounModel noun, JsonNode entity) {
+        var given = ((ObjectNode) entity).deepCopy();
+        if (given.path("id").isNull() || given.path("id").asText().isEmpty()) {
+            given.put("id", steps.newId(noun.name()));
+        }
+        var fit = Fit.whole(given, noun.shape(), "");
+        if (!fit.fits()) {
+            throw Refusal.misfit(Code.VALUE_MISFIT, noun.name(), fit.problems());
+        }
+        return (ObjectNode) fit.value();
+    }
+
+    private static String idOf(ObjectNode state) {
+        return state.get("id").asText();
+    }
+
+    public JsonNode update(NounModel noun, String id, List<? extends Change<?>> changes, boolean create) {
+        var fields = new ArrayList<FieldChange>();
+        var request = Json.list();
+        for (var change : changes) {
+            var value = Json.of(change.value());
+            fields.add(new FieldChange(change.field(), change.kind(), value));
+            request.addObject()
+                    .put("field", change.field())
+                    .put("kind", Json.wireName(change.kind()))
+                    .set("value", value);
+        }
+        var command = new EntityCommand.Update(fields, create);
+        return Values.done(step(create ? StepKind.UPSERT : StepKind.UPDATE, noun, id, request, command));
+    }
+
+    public void delete(NounModel noun, String id) {
+        Values.done(step(StepKind.DELETE, noun, id, Json.of(null), new EntityCommand.Delete()));
+    }
+
+    public Outcome forget(NounModel noun, String id) {
+        return steps.effect(
+                StepKind.FORGET,
+                noun.name() + "/" + id,
+                Json.of(null),
+                (_, _) -> StoreRefusal.await(
+                        host, host.store().forget(steps.newest(noun).name(), id)));
+    }
+
+    /** Carries out a write from outside. A refusal is returned, not thrown. */
+    public EntityAnswer write(NounModel noun, String id, EntityCommand command) {
+        var answers = new ArrayList<EntityAnswer>();
+        var outcome = steps.effect(
+                StepKind.WRITE, noun.name() + "/" + id, ticket.message().data(), (step, hash) -> {
+                    var answer = ask(noun, id, command, step, hash);
+                    answers.add(answer);
+                    return outcome(answer);
+                });
+        return answers.isEmpty() ? replayed(outcome) : answers.getFirst();
+    }
+
+    private static EntityAnswer replayed(Outcome outcome) {
+        return switch (outcome) {
+            case Done(var value) ->
+                new EntityAnswer.Done(
+                        value.isNull() ? null : value, value.path("version").asLong());
+            case Refused(var code, var detail) -> new EntityAnswer.Refused(code, detail, List.of());
+        };
+    }
+
+    private Outcome step(StepKind kind, NounModel noun, String id, JsonNode request, EntityCommand command) {
+        return steps.effect(
+                kind, noun.name() + "/" + id, request, (step, hash) -> outcome(ask(noun, id, command, step, hash)));
+    }
+
+    private EntityAnswer ask(NounModel noun, String id, EntityCommand command, int step, String hash) {
+        kontor.kernel.message.Admission.checkId(id, "/id");
+        return new WrittenFiles(host, steps, noun, id).around(command, () -> askEntity(noun, id, command, step, hash));
+    }
+
+    private EntityAnswer askEntity(NounModel noun, String id, EntityCommand command, int step, String hash) {
+        var forgotten = steps.personal().refusalOf(noun, id, command);
+        if (forgotten != null) {
+            return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());
+        }
+        var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasGenerated(id));
+        var request = new EntityRequest(
+                noun,
+                id,
+                command,
+                new StepKey(ticket.run().id(), step, hash),
+                steps.first(),
+                steps.personal().ofWrite(steps.cause(step), noun, command),
+                ticket.message().depth() + 1,
+                ticket.run().startedAt(),
+                blind);
+        if (steps.isOldRelease()) {
+            request = request.to(steps.newest(noun));
+            steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
+        }
+        return host.entity(request);
+    }
+
+    private static Outcome outcome(EntityAnswer answer) {
+        return switch (answer) {
+            case EntityAnswer.Done(var state, var _) -> new Done(state == null ? NullNode.getInstance() : state);
+            case EntityAnswer.Refused(var code, var detail, var _) -> new Refused(code, detail);
+            case EntityAnswer.Unavailable _ -> throw new IllegalStateException("the host ends the attempt: " + answer);
+        };
+    }
+
+    // --- reading
+
+    public JsonNode get(NounModel noun, String id) {
+        return readExisting(StepKind.GET, noun, id, state -> Json.of(state.state()));
+    }
+
+    public Instant createdAt(NounModel noun, String id) {
+        return Instant.parse(readExisting(StepKind.CREATED_AT, noun, id, state -> Json.of(state.createdAt()))
+                .asText());
+    }
+
+    private JsonNode readExisting(StepKind kind, NounModel noun, String id, Function<EntityState, JsonNode> answer) {
+        return Values.done(steps.read(kind, noun.name() + "/" + id, Json.of(null), _ -> {
+            var state = steps.current(noun, id);
+            return state.exists()
+                    ? new Done(answer.apply(state))
+                    : new Refused(
+                            Code.NO_ENTITY,
+                            "there is no " + noun.name() + " '" + id + "'; create it first, or use find");
+        }));
+    }
+
+    public JsonNode find(NounModel noun, String id) {
+        return Values.done(steps.read(StepKind.FIND, noun.name() + "/" + id, Json.of(null), _ -> {
+            var state = steps.current(noun, id);
+            return new Done(state.exists() ? Json.of(state.state()) : NullNode.getInstance());
+        }));
+    }
+
+    public List<JsonNode> list(NounModel noun, Where<?> where, List<Sort<?>> sort, int limit) {
+        return list(noun, Filters.of(noun, where), sort, limit, OVER_LIMIT);
+    }
+
+    /** Lists entities; the one with which they have {@code enoughBytes} is the last. */
+    public List<JsonNode> list(NounModel noun, Filter filter, List<Sort<?>> sort, int limit, long enoughBytes) {
+        var max = limit > 0 ? Math.min(limit, Limits.ROWS) : Limits.ROWS + 1;
+        var request = Json.object().put("limit", limit);
+        request.set("where", Filters.json(filter));
+        request.set("sort", Json.of(sort));
+        var rows = Values.done(
+                steps.read(StepKind.LIST, noun.name(), request, _ -> readRows(noun, filter, sort, max, enoughBytes)));
+        var result = new ArrayList<JsonNode>();
+        rows.forEach(result::add);
+        return result;
+    }
+
+    private Outcome readRows(NounModel own, Filter where, List<Sort<?>> order, int max, long enoughBytes) {
+        var noun = steps.newest(own);
+        var filter = FilterTranslation.of(own, noun, where);
+        var sort = order.stream()
+                .filter(one -> Filters.shape(noun, one.field()) != null)
+                .<Sort<?>>map(one -> new Sort<>(Translation.path(noun.shape(), one.field()), one.descending()))
+                .toList();
+        var rows = ((com.fasterxml.jackson.databind.node.ArrayNode) Json.of(List.of()));
+        String cursor = null;
+        long bytes = 0;
+        do {
+            var page = StoreRefusal.await(
+                    host, host.store().rows(noun.name(), filter, sort, Math.min(1_000, max - rows.size()), cursor));
+            for (var row : page.items()) {
+                if (bytes < enoughBytes) {
+                    rows.add(row.entity().state());
+                    bytes += Sizes.of(row.entity().state());
+                }
+            }
+            cursor = page.cursor();
+        } while (cursor != null && rows.size() < max && bytes < enoughBytes);
+        return rows.size() > Limits.ROWS
+                ? new Refused(
+                        Code.TOO_MANY_ROWS,
+                        "more than " + Limits.ROWS + " " + noun.name()
+                                + " match; use each(...), which starts a run for every one, or a limit")
+                : new Done(rows);
+    }
+
+    public long count(NounModel noun, Where<?> where) {
+        var filter = Filters.of(noun, where);
+        return Values.done(steps.read(
+                        StepKind.COUNT,
+                        noun.name(),
+                        Filters.json(filter),
+                        _ -> new Done(Json.of(StoreRefusal.await(
+                                host,
+                                host.store()
+                                        .count(
+                                                steps.newest(noun).name(),
+                                                FilterTranslation.of(noun, steps.newest(noun), filter)))))))
+                .asLong();
+    }
+}

@@ -1,0 +1,168 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import kontor.kernel.Limits;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Message.ReplyTo;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Misfits;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.model.WebhookWords;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.Outgoing;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.replay.Steps;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Action;
+import kontor.sdk.words.Command;
+import kontor.sdk.words.Verb;
+import org.jspecify.annotations.Nullable;
+
+/** The verbs that send messages, as steps. */
+public final class MessageSteps {
+    private final Ticket ticket;
+    private final RuleModel rule;
+    private final RunHost host;
+    private final Steps steps;
+    private @Nullable String agent;
+
+    public MessageSteps(Ticket ticket, RuleModel rule, RunHost host, Steps steps) {
+        this.ticket = ticket;
+        this.rule = rule;
+        this.host = host;
+        this.steps = steps;
+    }
+
+    /** Names an agent as the sender of the messages that an action sends, and so of all that they cause. */
+    public Outcome inTheNameOf(String by, Supplier<Outcome> action) {
+        agent = by;
+        try {
+            return action.get();
+        } finally {
+            agent = null;
+        }
+    }
+
+    public <P> String send(Verb<P> verb, P payload, @Nullable Instant at) {
+        var data = checked(verb, payload);
+        var request = at == null ? data : Json.object().put("at", at.toString()).<ObjectNode>set("data", data);
+        return steps.send(StepKind.SEND, verb.name(), request, step -> {
+                    var message = message(verb, data, step, null);
+                    steps.outgoing(new Outgoing(message, isLocal(verb, data), at));
+                    return Json.of(message.id());
+                })
+                .asText();
+    }
+
+    public <P> String act(Action<P> action, P payload, @Nullable Instant at) {
+        requireAnswering(action);
+        return send(action, payload, at);
+    }
+
+    public <P, R> Outcome ask(Command<P, R> command, P payload) {
+        var answering = requireAnswering(command);
+        var data = checked(command, payload);
+        return steps.ask(StepKind.ASK, command.name(), data, step -> {
+            var origin = steps.levels().origin();
+            var replyTo = origin.replyTo();
+            var chain = new ArrayList<>(replyTo == null ? List.<String>of() : replyTo.chain());
+            chain.add(rule.name() + "|" + origin.subject());
+            var message = message(command, data, step, new ReplyTo(ticket.run().shard(), steps.runId(), step, chain));
+            if (chain.contains(answering.name() + "|" + message.subject())) {
+                throw new KontorException(
+                        Code.WAITS_FOR_ITSELF,
+                        command.name() + " for '" + message.subject() + "' waits for itself: "
+                                + String.join(" -> ", chain) + "; answer without asking back");
+            }
+            steps.outgoing(new Outgoing(message, isLocal(command, data), null));
+        });
+    }
+
+    private <P> JsonNode checked(Verb<P> verb, P payload) {
+        var data = Json.of(payload);
+        if (!steps.callerFiles().isEmpty() && steps.code().verb(verb.name()) instanceof VerbModel model) {
+            new FileSteps(host, steps).requireUsable(model.shape(), data);
+        }
+        return data;
+    }
+
+    private RuleModel requireAnswering(Verb<?> verb) {
+        var answering = steps.code().answering(verb.name());
+        if (answering == null) {
+            throw new KontorException(
+                    Code.UNHANDLED_SEND,
+                    "no rule carries out " + verb.name() + "; load the business that does, or send an event");
+        }
+        return answering;
+    }
+
+    private boolean isLocal(Verb<?> verb, JsonNode data) {
+        var model = steps.code().verb(verb.name());
+        return model == null || model.subjectOf(data) == null;
+    }
+
+    private Message message(Verb<?> verb, JsonNode given, int step, @Nullable ReplyTo replyTo) {
+        var model = steps.code().verb(verb.name());
+        if (model == null) {
+            throw new KontorException(Code.UNKNOWN_TYPE, "no loaded vocabulary declares " + verb.name());
+        }
+        int depth =
+                WebhookWords.isChained(verb.payload()) ? 0 : ticket.message().depth();
+        if (depth >= Limits.CHAIN) {
+            throw new KontorException(
+                    Code.CHAIN_TOO_DEEP,
+                    Limits.CHAIN + " sends led to one another; " + rule.name() + " sends " + verb.name()
+                            + " once more: look for rules that cause each other");
+        }
+        var fit = Fit.typed(given, model.shape(), "");
+        if (!fit.fits()) {
+            throw Refusal.misfit(Code.VALUE_MISFIT, verb.name(), fit.problems());
+        }
+        var data = fit.value();
+        if (steps.isOldRelease()) {
+            requireReceiver(model, data);
+        }
+        var text = Json.text(data);
+        refuseTooLarge(verb, text);
+        var id = steps.runId() + "." + step;
+        var subject = model.subjectOf(data);
+        var hash = Ids.hash(verb.name(), subject == null ? "" : subject, text);
+        var cause = agent == null ? steps.cause(step) : steps.cause(step).madeBy(agent);
+        var message = Message.of(id, Message.RUNS, verb.name(), subject == null ? id : subject, steps.now(), data, hash)
+                .causedBy(steps.personal().ofMessage(cause, verb.name(), data))
+                .atDepth(depth + 1)
+                .replyingTo(replyTo);
+        return host.model().translate(message);
+    }
+
+    private void requireReceiver(VerbModel verb, JsonNode data) {
+        if (steps.code().answering(verb.name()) != null && host.model().answering(verb.name()) == null) {
+            throw steps.block("it sends " + verb.name() + ", which no rule carries out any more");
+        }
+        var newest = host.model().verb(verb.name());
+        if (newest != null) {
+            steps.requireReadable(verb.name(), Misfits.unreadable(newest.shape(), data));
+        }
+    }
+
+    private static void refuseTooLarge(Verb<?> verb, String text) {
+        var bytes = Admission.bytesIfLarge(text);
+        if (bytes > Admission.MAX_DATA) {
+            throw new KontorException(
+                    Code.MESSAGE_TOO_LARGE, Limits.exceeded("the data of " + verb.name(), bytes, Limits.MESSAGE));
+        }
+    }
+}

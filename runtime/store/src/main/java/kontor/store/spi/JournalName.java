@@ -1,0 +1,71 @@
+package kontor.store.spi;
+
+import java.util.stream.Stream;
+
+/** The names under which a node keeps its own documents in a store's journal. They are stored, and reserved for the node. */
+public enum JournalName {
+    ABANDONED("kontor|abandoned"),
+    ABANDONED_ITEMS("kontor|abandoned-items"),
+    DATABASES("kontor|databases"),
+    IDENTITY("kontor|identity"),
+    INVOICE_NUMBERS("kontor|invoice-numbers"),
+    JAR("kontor|jar"),
+    KEYS("kontor|keys"),
+    LINK_SECRET("kontor|link-secret"),
+    PAUSE("kontor|pause"),
+    PERSONAL("personal"),
+    POSITIONS("kontor|positions"),
+    RELEASE("kontor|release"),
+    RELEASES("kontor|releases"),
+    STORAGE_OWNER("kontor|owner"),
+    SUBSCRIPTION("kontor|subscription"),
+    SUBSCRIPTION_NAMES("kontor|subscription-names"),
+    SUBSCRIPTIONS("kontor|subscriptions"),
+    TIMELINE("kontor|timeline"),
+    UPLOADS("kontor|uploads"),
+
+    // These are many, so they are not under kontor|: a cluster's backup reads each of those names while it holds the
+    // writes.
+    FILE("kontor-file"),
+    FILE_SWEEP("kontor-file|sweep"),
+    FILE_OWNER("kontor-owner"),
+    REFUSED("kontor-refused"),
+
+    BACKUP_BOARD("kontor|cut", Scope.STORE),
+    MOVE("kontor|move", Scope.STORE),
+    NODES("kontor|nodes", Scope.STORE);
+
+    /** What a document is about. */
+    private enum Scope {
+        /** A move and a backup carry it. */
+        DATA,
+        /** It stays with its store. */
+        STORE
+    }
+
+    private final String text;
+    private final Scope scope;
+
+    JournalName(String text) {
+        this(text, Scope.DATA);
+    }
+
+    JournalName(String text, Scope scope) {
+        this.text = text;
+        this.scope = scope;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    /** Returns the name of one of many documents of this kind. */
+    public String of(String key) {
+        return text + "|" + key;
+    }
+
+    /** Whether a move or a backup carries what is stored under a name. */
+    public static boolean isCarried(String name) {
+        return Stream.of(values()).noneMatch(one -> one.scope == Scope.STORE && name.startsWith(one.text));
+    }
+}

@@ -1,0 +1,35 @@
+package kontor.store.spi;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import kontor.store.journal.PlainJournal;
+import kontor.store.journal.PlainJournal.Bounds;
+import kontor.store.journal.PlainJournal.Snapshot;
+
+/** The sign that nodes are running on a shared store: one small snapshot, which each overwrites every few seconds. All calls block. */
+public record NodeSign(PlainJournal journal) {
+    /** Writes a sign that differs from all before it. */
+    public void renew() {
+        var sign = Journals.packed(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+        await(journal.save(new Snapshot(JournalName.NODES.text(), 0, System.currentTimeMillis(), sign, null)));
+    }
+
+    /** Returns a text that changes while a node runs; empty if none has ever signed. */
+    public String read() {
+        return last().map(sign -> new String(sign.payload().bytes(), StandardCharsets.US_ASCII))
+                .orElse("");
+    }
+
+    /** Returns the time of the last sign, by the clock of its node. */
+    public Optional<Instant> renewedAt() {
+        return last().map(sign -> Instant.ofEpochMilli(sign.time()));
+    }
+
+    private Optional<Snapshot> last() {
+        return await(journal.load(JournalName.NODES.text(), new Bounds(0, 0, 0, Long.MAX_VALUE)));
+    }
+}

@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>kontor</groupId>
+    <artifactId>kontor-parent</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>kontor-virtual</artifactId>
+  <description>A node in virtual time with a store in memory, for rehearsals, backtests and forecasts. The test kit's jar contains it too.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-kernel</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,168 @@
+package kontor.testkit.virtual;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.guard.Guard;
+import kontor.kernel.message.LogicalClock;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.sdk.KontorException;
+import kontor.testkit.virtual.Chance.Fate;
+
+/** The state that the parts of a virtual node share: time, the task queue, the store, and chance. */
+final class VirtualContext {
+    final Model model;
+    final Map<String, Model> releases = new HashMap<>();
+    final Store store;
+    final Outside outside;
+    final Chance chance;
+
+    /** Whether entities are written as on a node of a cluster. A simulation decides that once, by chance. */
+    final boolean isInCluster;
+
+    final Witness witness;
+    final Guard guard = new Guard(new VirtualWorkers());
+    final Timers timers = new Timers();
+    LogicalClock stamps = new LogicalClock();
+    private final List<Runnable> tasks = new ArrayList<>();
+    private Instant now;
+    private Instant moment;
+
+    VirtualContext(Model model, Store store, Outside outside, Chance chance, Witness witness, Instant now) {
+        this.model = model;
+        this.store = store;
+        this.outside = outside;
+        this.chance = chance;
+        this.isInCluster = chance.isRemote();
+        this.witness = witness;
+        this.now = now;
+        this.moment = now;
+    }
+
+    // --- time
+
+    Instant now() {
+        return now;
+    }
+
+    void set(Instant time) {
+        now = time.isAfter(now) ? time : now;
+    }
+
+    /** The time at which the next thing happens. */
+    Instant moment() {
+        var next = moment.plus(chance.blink());
+        moment = next.isAfter(now) ? next : now;
+        return moment;
+    }
+
+    /** The last moment that was given out. */
+    Instant lastMoment() {
+        return moment.isAfter(now) ? moment : now;
+    }
+
+    // --- tasks
+
+    void task(Runnable task) {
+        tasks.add(task);
+    }
+
+    /** Runs an action now, or after the delay that chance chooses. */
+    void delayed(Runnable action) {
+        var delay = chance.delay();
+        if (delay == null) {
+            action.run();
+        } else if (delay.isZero()) {
+            task(action);
+        } else {
+            timers.at(now.plus(delay), action);
+        }
+    }
+
+    boolean hasTasks() {
+        return !tasks.isEmpty();
+    }
+
+    boolean doNext() {
+        if (tasks.isEmpty()) {
+            return false;
+        }
+        tasks.remove(chance.next(tasks.size())).run();
+        return true;
+    }
+
+    void forgetTasks() {
+        tasks.clear();
+        timers.clear();
+    }
+
+    // --- the store
+
+    /** Writes, and may die before or after; fails as the store does. */
+    void write(Write write) {
+        // To a witness, a record with nothing but an entity's write is that write.
+        var shown = write instanceof ShardRecord record
+                        && record.events().stream()
+                                        .filter(event -> !(event instanceof ShardEvent.Delivered))
+                                        .count()
+                                == 1
+                        && record.entities().size() == 1
+                ? record.entities().getFirst()
+                : write;
+        point(Point.Kind.BEFORE_WRITE, shown);
+        var refusal = chance.refusal();
+        if (refusal != null) {
+            throw refusal;
+        }
+        try {
+            join(store.write(write));
+        } catch (KontorException e) {
+            witness.refused(write, e.toString(), now);
+            throw e;
+        }
+        witness.wrote(shown, now);
+        point(Point.Kind.AFTER_WRITE, shown);
+    }
+
+    private void point(Point.Kind kind, Write write) {
+        switch (write) {
+            case ShardRecord record ->
+                point(kind, record.shard(), "record " + record.sequence() + " of shard " + record.shard());
+            case Stored stored ->
+                point(
+                        kind,
+                        stored.shard(),
+                        stored.noun() + " '" + stored.id() + "' version "
+                                + stored.event().version());
+            default -> throw new IllegalArgumentException("not a write: " + write);
+        }
+    }
+
+    void point(Point.Kind kind, int shard, String what) {
+        var point = new Point(kind, shard, what, now);
+        var fate = chance.fate(point);
+        if (fate != Fate.GOES_ON) {
+            throw new Crash(point, fate == Fate.NODE_DIES);
+        }
+    }
+
+    <T> T join(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof KontorException refused) {
+                throw refused;
+            }
+            throw e;
+        }
+    }
+}
