@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import kontor.kernel.backend.Coalescer;
 import kontor.kernel.port.Store.Claim;
 import kontor.store.sql.Sql;
 
@@ -22,7 +23,7 @@ final class Claims {
 
     private final Database database;
     private final Catalog nouns;
-    private final Gatherer<Request, Optional<String>> requests = new Gatherer<>(this::serve);
+    private final Coalescer<Request, Optional<String>> requests = Gatherer.of(this::serve);
 
     Claims(Database database, Catalog nouns) {
         this.database = database;

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.EntityRows.Gap;
 import kontor.kernel.backend.EntityRows.Rebuilt;
@@ -52,8 +53,8 @@ final class PostgresEntities implements EntityRows {
     private final Reads slowReads;
     private final ShardWrites writes;
     private final Claims claims;
-    private final Gatherer<Embeddings.Put, Embeddings.Put> vectors;
-    private final Gatherer<Wanted, Optional<EntityState>> entities = new Gatherer<>(this::load);
+    private final Coalescer<Embeddings.Put, Embeddings.Put> vectors;
+    private final Coalescer<Wanted, Optional<EntityState>> entities = Gatherer.of(this::load);
 
     /** The reads that may be slow go to {@code slowReads}. */
     PostgresEntities(Catalog nouns, ShardWrites writes, Reads reads, Reads slowReads) {
@@ -63,7 +64,7 @@ final class PostgresEntities implements EntityRows {
         this.reads = reads;
         this.slowReads = slowReads;
         this.claims = new Claims(database, nouns);
-        this.vectors = new Gatherer<>(all -> database.read(session -> Embeddings.put(session, all)));
+        this.vectors = Gatherer.of(all -> database.read(session -> Embeddings.put(session, all)));
     }
 
     private static CompletionStage<Void> async(Runnable work) {

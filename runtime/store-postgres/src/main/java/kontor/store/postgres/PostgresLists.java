@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.Cursors;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.ListRows.Mark;
@@ -37,14 +38,14 @@ final class PostgresLists implements ListRows {
     private final Catalog nouns;
     private final Reads reads;
     private final Reads slowReads;
-    private final Gatherer<MessageReads.Identity, Optional<LoggedMessage>> messages;
+    private final Coalescer<MessageReads.Identity, Optional<LoggedMessage>> messages;
 
     /** The reads that may be slow go to {@code slowReads}. */
     PostgresLists(Catalog nouns, Reads reads, Reads slowReads) {
         this.nouns = nouns;
         this.reads = reads;
         this.slowReads = slowReads;
-        this.messages = new Gatherer<>(wanted -> reads.now(session -> MessageReads.logged(session, wanted)));
+        this.messages = Gatherer.of(wanted -> reads.now(session -> MessageReads.logged(session, wanted)));
     }
 
     // --- messages

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import kontor.store.cassandra.cql.Rounds.Call;
+import kontor.kernel.backend.Coalescer.Call;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,15 +51,15 @@ public final class SharedWrites {
 
     /** Parts that are sent together. */
     private static final class Load {
-        final List<Call<Part>> calls = new ArrayList<>();
+        final List<Call<Part, Part>> calls = new ArrayList<>();
         int partitions = 1;
         int statements;
         long bytes;
 
-        void add(Call<Part> call) {
+        void add(Call<Part, Part> call) {
             calls.add(call);
-            statements += call.work().statements.size();
-            bytes += call.work().bytes;
+            statements += call.question().statements.size();
+            bytes += call.question().bytes;
         }
     }
 
@@ -112,7 +112,7 @@ public final class SharedWrites {
         return bytes <= MUTATION_BYTES && statements <= MUTATION_STATEMENTS;
     }
 
-    private List<List<Call<Part>>> pack(List<Call<Part>> round) {
+    private List<List<Call<Part, Part>>> pack(List<Call<Part, Part>> round) {
         var requests = new ArrayList<Load>();
         var open = new ArrayList<Load>();
         for (var mutation : mutations(round)) {
@@ -133,11 +133,11 @@ public final class SharedWrites {
         return requests.stream().map(request -> request.calls).toList();
     }
 
-    private static List<Load> mutations(List<Call<Part>> round) {
+    private static List<Load> mutations(List<Call<Part, Part>> round) {
         var mutations = new ArrayList<Load>();
         var open = new LinkedHashMap<@Nullable ByteBuffer, Load>();
         for (var call : round) {
-            var part = call.work();
+            var part = call.question();
             var mutation = open.get(part.partition);
             if (mutation == null
                     || !isOneMutation(mutation.bytes + part.bytes, mutation.statements + part.statements.size())) {
