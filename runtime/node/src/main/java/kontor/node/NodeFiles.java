@@ -1,6 +1,8 @@
 package kontor.node;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.file.ServedFiles;
@@ -50,6 +53,9 @@ final class NodeFiles implements AutoCloseable {
             2, Thread.ofPlatform().daemon().name("files-", 0).factory());
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
     private @Nullable Open open;
+
+    /** Whether a restore, a crash or a failed sweep may have left contents that only a list of all of them shows. */
+    private volatile boolean mayHaveLeftovers = true;
 
     private record Open(PersonalStore store, PlacedFiles files, FileSweep sweep, Duration grace) {}
 
@@ -143,7 +149,7 @@ final class NodeFiles implements AutoCloseable {
                 () -> attempt("old versions of an erased file are not deleted yet", used.sweep::deleteVersions));
         every(interval.dividedBy(6), interval, () -> {
             if (used.files.areUsed() && !isPaused.getAsBoolean()) {
-                attempt("unused files cannot be deleted", () -> deleteUnused(used));
+                attempt("unused files cannot be deleted", () -> deleteUnused(used, interval));
             }
         });
     }
@@ -160,15 +166,43 @@ final class NodeFiles implements AutoCloseable {
         }
     }
 
-    private void deleteUnused(Open used) {
+    private void deleteUnused(Open used, Duration interval) {
         var now = PekkoNode.CLOCK.instant();
-        int deleted = used.sweep.deleteUnused(now);
-        if (deleted > 0) {
-            LOG.info("deleted {} files to which nothing referred", deleted);
+        used.sweep.deleteAbandoned(now);
+        boolean listsAll = mayHaveLeftovers;
+        mayHaveLeftovers = true;
+        var deleted = new ArrayList<String>();
+        int count = sweep(used, now, interval, deleted::add);
+        if (count > 0) {
+            LOG.info("deleted {} files to which nothing referred", count);
+        }
+        if (listsAll) {
+            used.sweep.deleteAllVersions();
         }
         if (mirror != null && backup != null) {
-            new BackedUpFiles(backup.place())
-                    .prune(used.store, used.store.fileKeys()::isDestroyed, now, backup.retention());
+            var copies = new BackedUpFiles(backup.place());
+            if (listsAll) {
+                copies.prune(used.store, used.store.fileKeys()::isDestroyed, now, backup.retention());
+            } else {
+                deleted.forEach(name -> copies.noteDeleted(name, now));
+                copies.pruneNoted(used.store, now, backup.retention());
+            }
+        }
+        mayHaveLeftovers = false;
+    }
+
+    private static int sweep(Open used, Instant now, Duration interval, Consumer<String> deleting) {
+        if (!used.store.shared()) {
+            return used.sweep.deleteUnused(now, deleting);
+        }
+        if (!used.sweep.takeTurn(now, interval.minus(interval.dividedBy(10)))) {
+            return 0;
+        }
+        try {
+            return used.sweep.deleteUnused(now, deleting);
+        } catch (RuntimeException e) {
+            used.sweep.passTurn();
+            throw e;
         }
     }
 

@@ -100,15 +100,15 @@ final class FileLifeTest {
         return Studio.filesIn(place).toString();
     }
 
-    /** Deletes the messages that have ended, and sweeps as a node would in three days. */
+    /** Deletes the messages that have ended, and sweeps as a node would in three or four days. */
     private static void sweep(Site site, boolean prunes) {
         var config = site.config();
-        var later = Instant.now().plus(Duration.ofDays(3));
+        var later = Instant.now().plus(Duration.ofDays(prunes ? 4 : 3));
         try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
             store.adopt(Businesses.load(List.of(jar)).code().model());
             Futures.await(store.prune(prunes ? later : Instant.EPOCH));
             new FileSweep(FilesSection.read(config, () -> "").orElseThrow(), store, store.fileKeys(), _ -> {})
-                    .deleteUnused(later);
+                    .deleteUnused(later, _ -> {});
         }
     }
 

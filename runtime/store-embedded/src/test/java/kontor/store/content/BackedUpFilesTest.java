@@ -35,4 +35,21 @@ final class BackedUpFilesTest {
             assertThat(files.place().list("")).isEmpty();
         }
     }
+
+    @Test
+    void aFileThatIsNotedAsDeletedGoesAfterTheRetentionAndNoOtherIsLookedAt(@TempDir Path folder) {
+        var files = new BackedUpFiles(Places.folder(folder.resolve("backup")));
+        var noted = "3f/file_3f" + "0".repeat(30) + ".0123456789ab";
+        files.place().put(noted, new byte[1]);
+        files.place().put(noted.replace("3f", "4f"), new byte[1]);
+        files.noteDeleted(noted, DELETED);
+
+        try (var store = EmbeddedStore.open(folder.resolve("data"), List.of(), 1, Settings.standard())) {
+            files.pruneNoted(store, DELETED.plus(RETENTION), RETENTION);
+            assertThat(files.place().list("")).hasSize(2);
+
+            files.pruneNoted(store, DELETED.plus(RETENTION).plusSeconds(1), RETENTION);
+            assertThat(files.place().list("")).singleElement().asString().contains("file_4f");
+        }
+    }
 }

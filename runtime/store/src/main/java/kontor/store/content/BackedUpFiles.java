@@ -38,11 +38,10 @@ public final class BackedUpFiles {
         Contents.deleteVersions(files, id);
     }
 
-    /** Deletes the forgotten files, and those that the store has had neither within the retention nor in an archive. */
+    /** Deletes the forgotten files, and those that the store has had neither within the retention nor in an archive. Lists all files. */
     public void prune(JournalStore store, Predicate<String> isForgotten, Instant now, Duration retention) {
         var entries = new FileEntries(store.plain());
-        var beginning = now.minus(retention);
-        var oldest = archives.oldest().filter(beginning::isAfter).orElse(beginning);
+        var oldest = oldestNeeded(now, retention);
         var noted = notes.list("").stream().map(Place.Item::name).collect(Collectors.toCollection(HashSet::new));
         Contents.slices().flatMap(slice -> Contents.list(files, slice).stream()).forEach(name -> {
             var id = Contents.idOf(name).orElseThrow();
@@ -59,10 +58,36 @@ public final class BackedUpFiles {
         Contents.sweepVersions(files, isForgotten);
     }
 
+    /** Notes that the store is about to delete a content, so that {@link #pruneNoted} finds it. */
+    public void noteDeleted(String name, Instant now) {
+        notes.put(name, now.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #prune}, but looks only at the contents that are noted as deleted. */
+    public void pruneNoted(JournalStore store, Instant now, Duration retention) {
+        var entries = new FileEntries(store.plain());
+        var oldest = oldestNeeded(now, retention);
+        for (var note : notes.list("")) {
+            var name = note.name();
+            if (Contents.idOf(name)
+                    .filter(id -> !name.equals(entries.read(id).entry().content()))
+                    .isPresent()) {
+                expire(name, now, oldest);
+            } else {
+                notes.delete(name);
+            }
+        }
+    }
+
+    private Instant oldestNeeded(Instant now, Duration retention) {
+        var beginning = now.minus(retention);
+        return archives.oldest().filter(beginning::isAfter).orElse(beginning);
+    }
+
     private void expire(String name, Instant now, Instant oldest) {
         var since = notes.read(name).map(bytes -> Instant.parse(new String(bytes, StandardCharsets.UTF_8)));
         if (since.isEmpty()) {
-            notes.put(name, now.toString().getBytes(StandardCharsets.UTF_8));
+            noteDeleted(name, now);
         } else if (since.get().isBefore(oldest)) {
             files.delete(name);
             notes.delete(name);

@@ -35,6 +35,7 @@ public final class PlacedFiles implements ServedFiles {
 
     private final FileSettings settings;
     private final FileEntries entries;
+    private final SweepQueue sweepQueue;
     private final Signer signer;
     private final FileKeys keys;
     private final InstantSource clock;
@@ -50,6 +51,7 @@ public final class PlacedFiles implements ServedFiles {
             FileSettings settings, JournalStore store, FileKeys keys, InstantSource clock, Consumer<String> stored) {
         this.settings = settings;
         this.entries = new FileEntries(store.plain());
+        this.sweepQueue = new SweepQueue(store.plain());
         this.signer = StoreSecret.signer(store.plain());
         this.keys = keys;
         this.clock = clock;
@@ -99,6 +101,7 @@ public final class PlacedFiles implements ServedFiles {
         if (begin(id).exists()) {
             return;
         }
+        sweepQueue.add(id);
         var name = Contents.newName(id);
         var described = description.secret() == null ? Json.of(description) : keys.seal(id, Json.of(description));
         settings.place().put(name, content);
@@ -114,7 +117,8 @@ public final class PlacedFiles implements ServedFiles {
         requireNotDeleting(id, entry.exists());
     }
 
-    // The entry comes first, so that the sweep finds the content of an attempt that dies, and never touches that of
+    // The entry and its place in the queue come first, so that the sweep finds the content of an attempt that dies, and
+    // never touches that of
     // another store.
     private FileEntry begin(String id) {
         var now = clock.instant();

@@ -1,0 +1,126 @@
+package kontor.store.content;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import kontor.kernel.backend.Coalescer;
+import kontor.kernel.backend.Parallel;
+import kontor.kernel.message.Wire;
+import kontor.store.journal.PlainJournal;
+import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalName;
+
+/**
+ * The files that the sweep still has to look at, by the time at which it is to look. There is one queue for each of a few delays, so each is
+ * in the order of its due times, and a sweep reads only what is due. A file may be queued twice. All calls block.
+ */
+final class SweepQueue {
+    /** Level 0 has no delay; those of the others double from a minute to about a year. */
+    private static final int LEVELS = 21;
+
+    private static final int BATCH = 500;
+    private static final int PAGE = 20;
+
+    private final PlainJournal journal;
+    private final Coalescer<String, String> additions;
+
+    record Batch(Instant due, List<String> files) {}
+
+    SweepQueue(PlainJournal journal) {
+        this.journal = journal;
+        // Concurrent uploads would otherwise compete for the next number.
+        this.additions = new Coalescer<>(Thread::startVirtualThread, files -> {
+            append(0, new Batch(Instant.EPOCH, files));
+            return CompletableFuture.completedStage(files);
+        });
+    }
+
+    /** Queues a file for the next sweep. */
+    void add(String file) {
+        await(additions.ask(file));
+    }
+
+    /** Decides about a file: returns how long it may wait for the next look, or empty if it needs none. */
+    interface Inspection extends Function<String, Optional<Duration>> {}
+
+    /** Inspects the files that are due by a time, which may be later than the present. */
+    void inspectDue(Instant by, Instant now, Inspection inspection) {
+        // The files that this sweep queues again are left for the next.
+        var ends = IntStream.range(0, LEVELS)
+                .mapToObj(level -> queue(level).highest())
+                .toList();
+        var seen = new HashSet<String>();
+        for (int level = 0; level < LEVELS; level++) {
+            for (long next = 1; next <= ends.get(level); ) {
+                var page = await(journal.read(queue(level).name(), next, ends.get(level), PAGE));
+                var due = page.stream()
+                        .map(entry -> Wire.read(entry.payload().bytes(), Batch.class))
+                        .takeWhile(batch -> !batch.due().isAfter(by))
+                        .toList();
+                if (due.isEmpty()) {
+                    break;
+                }
+                inspect(
+                        due.stream()
+                                .flatMap(batch -> batch.files().stream())
+                                .filter(seen::add)
+                                .toList(),
+                        now,
+                        inspection);
+                next = page.get(due.size() - 1).sequence() + 1;
+                queue(level).deleteUpTo(next - 1);
+            }
+        }
+    }
+
+    /** Inspects files, and queues those that need another look. */
+    void inspect(List<String> files, Instant now, Inspection inspection) {
+        Map<Integer, List<String>> later = new TreeMap<>();
+        files.forEach(file -> inspection
+                .apply(file)
+                .ifPresent(wait -> later.computeIfAbsent(levelFor(wait), _ -> new ArrayList<>())
+                        .add(file)));
+        later.forEach((level, all) ->
+                Parallel.chunks(all, BATCH).forEach(some -> append(level, new Batch(now.plus(delayOf(level)), some))));
+    }
+
+    /** Returns the level with the longest delay that is not above this one. */
+    private static int levelFor(Duration wait) {
+        return Math.min(LEVELS - 1, Long.SIZE - Long.numberOfLeadingZeros(Math.max(0, wait.toMinutes())));
+    }
+
+    private static Duration delayOf(int level) {
+        return Duration.ofMinutes((1L << level) / 2);
+    }
+
+    private void append(int level, Batch batch) {
+        append(level, batch, 1);
+    }
+
+    private void append(int level, Batch batch, int repeats) {
+        var queue = queue(level);
+        long number = queue.highest() + 1;
+        while (!queue.tryWrite(number, batch)) {
+            number = Math.max(number, queue.highest()) + 1;
+        }
+        // The number may have been free only because a sweep has deleted it, and that sweep may be about to delete it
+        // again.
+        if (queue.highest() > number && repeats > 0) {
+            append(level, batch, repeats - 1);
+        }
+    }
+
+    private DocumentVersions<Batch> queue(int level) {
+        return new DocumentVersions<>(journal, JournalName.FILE_SWEEP.of(Integer.toString(level)), Batch.class);
+    }
+}
