@@ -11,6 +11,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.journal.JournalArchiveContract;
+import kontor.store.journal.JournalPluginContract;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournalContract;
@@ -93,6 +94,14 @@ public abstract class NodeStoreContract {
 
     @Nested
     final class ReadJournal extends ReadJournalContract {
+        @Override
+        protected JournalStore empty() {
+            return NodeStoreContract.this.empty(List.of(StoreFixtures.THING), StoreFixtures.SHARDS);
+        }
+    }
+
+    @Nested
+    final class JournalPlugin extends JournalPluginContract {
         @Override
         protected JournalStore empty() {
             return NodeStoreContract.this.empty(List.of(StoreFixtures.THING), StoreFixtures.SHARDS);
