@@ -1,5 +1,7 @@
 package kontor.node.cli;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -25,11 +27,6 @@ import picocli.CommandLine.Option;
         footer = {"", "Example: ./kontor run --business my-business/target/my-business.jar"})
 public final class RunCommand implements Callable<Integer> {
     private static final Logger LOG = LoggerFactory.getLogger(RunCommand.class);
-    private static final String SIGN_UP = """
-              curl -s URL/events -H 'content-type: application/json' -d '{"type":"Customer.signup","data":{"id":"c-1","email":"ada@example.com","name":"Ada","company":"Analytical Engines"}}'
-              curl -s URL/db/Account/ada@example.com/history
-              curl -s URL/db/Delivery
-            """;
     private static final String LOOK_AROUND = """
               curl -s URL/rules          # what the businesses listen to
               curl -s URL/openapi.json   # every message that they accept, with its fields
@@ -107,7 +104,7 @@ public final class RunCommand implements Callable<Integer> {
             try (var node =
                     isPaused ? KontorNode.startPaused(config, businesses) : KontorNode.start(config, businesses)) {
                 if (training) {
-                    StartUpCache.exercise(node.url(), businesses.declares("Customer.signup"));
+                    StartUpCache.exercise(node.url(), businesses);
                     break;
                 }
                 printBanner(node, businesses);
@@ -141,10 +138,18 @@ public final class RunCommand implements Callable<Integer> {
         return port.applyTo(folder.config().withLostRules(allowLostRules));
     }
 
-    /** Returns requests to try. Those of the example fit no other business, even if it has the same verb. */
+    /** Returns requests to try: those that a business has in a resource beside its class, or else ones that fit every business. */
     static String hints(Businesses businesses) {
-        var isExample = businesses.code().model().businesses().contains("Acme Analytics");
-        return isExample && businesses.declares("Customer.signup") ? SIGN_UP : LOOK_AROUND;
+        for (var business : businesses.classes()) {
+            try (var own = business.getResourceAsStream(business.getSimpleName() + ".try.txt")) {
+                if (own != null) {
+                    return new String(own.readAllBytes(), StandardCharsets.UTF_8).indent(2);
+                }
+            } catch (IOException e) {
+                LOG.debug("the requests that {} suggests cannot be read", business, e);
+            }
+        }
+        return LOOK_AROUND;
     }
 
     private static void printBanner(KontorNode node, Businesses businesses) {

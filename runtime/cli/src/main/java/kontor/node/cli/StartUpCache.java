@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import kontor.kernel.model.Json;
+import kontor.node.Businesses;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import org.slf4j.Logger;
@@ -82,9 +83,9 @@ public final class StartUpCache {
     }
 
     /** Sends the node of a training some first requests, whose classes belong in the cache too. */
-    static void exercise(String url, boolean hasSignup) {
+    static void exercise(String url, Businesses businesses) {
         try (var client = new NodeClient(url, null)) {
-            if (hasSignup) {
+            if (businesses.declares("Customer.signup")) {
                 client.post(
                         ApiPath.of("events"), Json.parse(SIGNUP), Map.of("Prefer", "wait=30"), Duration.ofSeconds(30));
             }
