@@ -23,7 +23,7 @@ import javassist.NotFoundException;
 
 /** Finds the changes of public and protected API after which a program no longer links or no longer compiles. */
 final class Breaks {
-    /** The packages that the releases have declared internal. */
+    /** The packages that the releases up to 0.2.0 have declared internal, in prose. Later ones do so by annotation. */
     private static final Pattern INTERNAL =
             Pattern.compile("kontor\\.(store\\.embedded|store\\.cassandra|node\\.cli|ingress(?!\\.access\\.))\\.[a-z].*"
                     + "|kontor\\.kernel\\.(archive|backend|file|guard|provision|sql)\\..*"
@@ -42,8 +42,10 @@ final class Breaks {
         options.setNewClassPath(classPath(newer));
         return new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
-                        .filter(type ->
-                                type.getOldClass().map(Breaks::isVisible).orElse(false))
+                        .filter(type -> type.getOldClass()
+                                .filter(Breaks::isVisible)
+                                .filter(old -> !isMarkedInternal(old))
+                                .isPresent())
                         .filter(type ->
                                 !INTERNAL.matcher(type.getFullyQualifiedName()).matches())
                         .flatMap(type -> of(type).stream())
@@ -60,6 +62,13 @@ final class Breaks {
         } catch (NotFoundException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    // The older version decides, so that a later one cannot withdraw a promise.
+    private static boolean isMarkedInternal(CtClass type) {
+        return Stream.of(type, type.getClassPool().getOrNull(type.getPackageName() + ".package-info"))
+                .anyMatch(marked ->
+                        marked != null && marked.hasAnnotation("org.jetbrains.annotations.ApiStatus$Internal"));
     }
 
     private static List<JApiCmpArchive> archives(Libraries libraries) {

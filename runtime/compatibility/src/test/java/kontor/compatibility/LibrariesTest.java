@@ -29,4 +29,12 @@ class LibrariesTest {
                         "kontor.testkit.contract.LogContract.oldMessagesGoWithTheirRunsUnlessOneIsOpen(): METHOD_REMOVED",
                         "new kontor.kernel.builtin.Handed(Handed$Outcome, String, Long): CONSTRUCTOR_REMOVED");
     }
+
+    @Test
+    void aPackageThatAVersionMarksAsInternalMayChangeAfterIt(@TempDir Path scratch) throws IOException {
+        assertThat(Breaks.between(Libraries.built(scratch), Libraries.releasedWithNode("cd435e9")))
+                .anyMatch(change -> change.startsWith("kontor.sdk.builtin.Invoice$Credit"))
+                .noneMatch(change ->
+                        change.startsWith("kontor.kernel.run.agent.") || change.startsWith("kontor.sdk.spi.Backoff"));
+    }
 }
