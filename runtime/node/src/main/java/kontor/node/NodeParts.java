@@ -16,6 +16,7 @@ import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.PersonalStore;
+import kontor.store.spi.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,8 +80,8 @@ record NodeParts(
             config.store().roster().ifPresent(roster -> {
                 try (roster) {
                     // A clone lists the nodes of its original until their leases expire, but gets no sign from them.
-                    NodePresence.awaitSignOfOther(
-                            store, () -> roster.entries().stream().anyMatch(entry -> !entry.expired()));
+                    var _ = new NodeWatch(store.plain())
+                            .awaitNode(() -> roster.entries().stream().anyMatch(entry -> !entry.expired()));
                     ListedNodes.awaitContact(roster, cluster.get());
                 }
             });

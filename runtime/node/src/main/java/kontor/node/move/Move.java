@@ -29,6 +29,7 @@ import kontor.store.content.FileCopies;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.MovedPositions;
 import kontor.store.personal.KeyMove;
+import kontor.store.spi.NodeWatch;
 import kontor.store.spi.StoreSite;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +81,9 @@ public final class Move {
         try (var source = openWithShardsOf(to, from)) {
             var keys = new KeyMove(source.plain(), from.personalKeys(), to.personalKeys());
             var mark = Mark.of(source.plain()).filter(Mark::isOfSource).orElse(null);
-            var sign = NodePresence.sign(source.plain());
+            var nodes = new NodeWatch(source.plain());
             if (mark == null) {
-                requireStopped(from, source, sign);
+                requireStopped(from, source, nodes);
                 NodePresence.requireNoOlderNode(source, Code.SOURCE_IN_USE, listener::say);
             }
             keys.check();
@@ -91,7 +92,7 @@ public final class Move {
                 Stream.of(from, to).forEach(CarriedFiles::placeOf);
             }
             try (var target = to.store().asTarget(to.site())) {
-                new Move(from, to, source, target, listener).run(mark, sign, keys);
+                new Move(from, to, source, target, listener).run(mark, nodes, keys);
             }
         }
     }
@@ -100,11 +101,11 @@ public final class Move {
     public static void keys(NodeConfig from, NodeConfig to, Listener listener) throws IOException {
         try (var store = open(from, from.node().shards())) {
             var keys = new KeyMove(store.plain(), from.personalKeys(), to.personalKeys());
-            var sign = NodePresence.sign(store.plain());
-            requireStopped(from, store, sign);
+            var nodes = new NodeWatch(store.plain());
+            requireStopped(from, store, nodes);
             keys.check();
             var areCopied = copyKeys(keys, listener);
-            if (!sign.equals(NodePresence.sign(store.plain()))) {
+            if (nodes.hasSeenNode()) {
                 throw running(from);
             }
             listener.say(
@@ -163,9 +164,9 @@ public final class Move {
         }
     }
 
-    private static void requireStopped(NodeConfig from, JournalStore source, String sign) {
+    private static void requireStopped(NodeConfig from, JournalStore source, NodeWatch nodes) {
         NodePresence.requireUnmarked(source);
-        if (!NodePresence.staysAt(sign, source.plain())) {
+        if (nodes.awaitNode()) {
             throw running(from);
         }
         if (Filling.isEmpty(source)) {
@@ -179,9 +180,9 @@ public final class Move {
                 Code.SOURCE_IN_USE, "a node is running on " + place(from) + "; stop all its nodes, and try again");
     }
 
-    private void run(@Nullable Mark earlier, String sign, KeyMove keys) throws IOException {
+    private void run(@Nullable Mark earlier, NodeWatch nodes, KeyMove keys) throws IOException {
         var sql = new SqlFiles(from.data(), to.data());
-        var marks = earlier == null ? begin(sign, sql) : resume(earlier);
+        var marks = earlier == null ? begin(nodes, sql) : resume(earlier);
         if (marks.target().isFilled()) {
             listener.say(place(from) + " is already moved to " + place(to));
             return;
@@ -232,14 +233,14 @@ public final class Move {
     private record Marks(Mark source, Mark target) {}
 
     // A target that has only its mark is still empty.
-    private Marks begin(String sign, SqlFiles sql) throws IOException {
+    private Marks begin(NodeWatch nodes, SqlFiles sql) throws IOException {
         Filling.requireEmpty(target, "the target, " + place(to) + ",");
         sql.requireRoom();
         var ofTarget =
                 Mark.next(target.plain(), State.FILLING, null, place(from)).write(target.plain());
         var ofSource = Mark.next(source.plain(), State.LEAVING, ofTarget.id(), place(to))
                 .write(source.plain());
-        if (!sign.equals(NodePresence.sign(source.plain()))) {
+        if (nodes.hasSeenNode()) {
             ofSource.in(State.LIFTED).write(source.plain());
             throw running(from);
         }

@@ -3,18 +3,17 @@ package kontor.node.move;
 import static kontor.kernel.port.Futures.await;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
-import kontor.store.journal.PlainJournal;
 import kontor.store.spi.NodeSign;
+import kontor.store.spi.NodeWatch;
+import kontor.store.spi.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,14 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodePresence implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodePresence.class);
-
-    private static final Duration PERIOD = Duration.ofSeconds(2);
-
-    /** A sign that stays the same for this long is taken for the last one. */
-    private static final Duration QUIET = PERIOD.multipliedBy(4);
-
-    /** A sign of this age is not watched, whatever the difference between the clocks. */
-    private static final Duration LONG_AGO = Duration.ofMinutes(10);
 
     /** An idle node asks for each of its shards every ten seconds, and claims a lost one again after four more. */
     private static final Duration RECLAIMED = Duration.ofSeconds(20);
@@ -72,7 +63,7 @@ public final class NodePresence implements AutoCloseable {
     }
 
     private void keepSigning() {
-        while (!marked.isDone() && !within(PERIOD, closed.copy())) {
+        while (!marked.isDone() && !isClosedWithin(NodeSign.PERIOD)) {
             try {
                 sign();
                 refusalOf(store).ifPresent(refusal -> marked.complete(refusal.toString()));
@@ -82,8 +73,9 @@ public final class NodePresence implements AutoCloseable {
         }
     }
 
-    private static boolean within(Duration limit, CompletableFuture<Boolean> event) {
-        return event.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+    private boolean isClosedWithin(Duration limit) {
+        return closed.copy()
+                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 
@@ -99,26 +91,9 @@ public final class NodePresence implements AutoCloseable {
 
     // --- as a command sees it
 
-    /** Returns a text that changes while a node runs on a shared store. */
-    static String sign(PlainJournal journal) {
-        return new NodeSign(journal).read();
-    }
-
     /** Watches a store for some seconds if it was used lately, and returns whether a node is writing to it. */
     public static boolean isInUse(JournalStore store) {
-        return store.shared() && !staysAt(sign(store.plain()), store.plain());
-    }
-
-    /** Waits until another node writes to this very store, or no other node {@code isExpected}. Call it before {@link #announce}. */
-    public static void awaitSignOfOther(JournalStore store, BooleanSupplier isExpected) {
-        var sign = sign(store.plain());
-        var _ = holdsFor(QUIET, () -> isExpected.getAsBoolean() && sign.equals(sign(store.plain())));
-    }
-
-    /** Watches a store for some seconds, and returns whether its sign has stayed this one. */
-    static boolean staysAt(String sign, PlainJournal journal) {
-        var age = Duration.between(new NodeSign(journal).renewedAt().orElse(Instant.EPOCH), Instant.now());
-        return holdsFor(age.compareTo(LONG_AGO) > 0 ? Duration.ZERO : QUIET, () -> sign.equals(sign(journal)));
+        return store.shared() && new NodeWatch(store.plain()).awaitNode();
     }
 
     /**
@@ -129,28 +104,22 @@ public final class NodePresence implements AutoCloseable {
      */
     public static void requireNoOlderNode(JournalStore store, Code refusal, Consumer<String> notice) {
         if (!store.shared()
-                || !sign(store.plain()).isEmpty()
+                || new NodeWatch(store.plain()).hasEverSigned()
                 || Mark.of(store.plain()).filter(Mark::isFilled).isPresent()
                 || await(store.shards()).isEmpty()) {
             return;
         }
         notice.accept("watching for " + RECLAIMED.toSeconds() + " s whether a node of an earlier version is running");
         long epoch = await(store.own(0));
-        if (!holdsFor(RECLAIMED, () -> await(store.stillOwns(0, epoch)))) {
-            throw new KontorException(
-                    refusal,
-                    "a node of an earlier version is running on this store; stop all nodes, or upgrade them first");
-        }
-    }
-
-    private static boolean holdsFor(Duration time, BooleanSupplier condition) {
-        var step = PERIOD.dividedBy(4);
-        for (long look = 0; look < time.dividedBy(step); look++) {
-            if (!condition.getAsBoolean()) {
-                return false;
+        var since = Timing.SYSTEM.elapsed();
+        while (await(store.stillOwns(0, epoch))) {
+            if (Timing.SYSTEM.passed(RECLAIMED, since)) {
+                return;
             }
-            within(step, new CompletableFuture<>());
+            Timing.SYSTEM.pause(NodeSign.PERIOD.dividedBy(4));
         }
-        return condition.getAsBoolean();
+        throw new KontorException(
+                refusal,
+                "a node of an earlier version is running on this store; stop all nodes, or upgrade them first");
     }
 }

@@ -8,6 +8,7 @@ import kontor.sdk.spi.Code;
 import kontor.store.archive.StoreArchive;
 import kontor.store.journal.JournalStore;
 import kontor.store.place.Place;
+import kontor.store.spi.Timing;
 
 /**
  * Writes an archive of a shared store into a place, whether or not its nodes are running.

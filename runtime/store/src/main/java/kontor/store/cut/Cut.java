@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import kontor.kernel.backend.Parallel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
-import kontor.store.spi.Heartbeat;
-import kontor.store.spi.NodeSign;
+import kontor.store.spi.NodeWatch;
+import kontor.store.spi.Timing;
 
 /**
  * Copies a shared store as it was at one instant, while its nodes write. The nodes survive a crash at any instant, so the store is
@@ -111,8 +111,7 @@ final class Cut {
     private boolean awaitOwners(Lead lead, Roll roll) {
         var since = timing.elapsed();
         var sequences = sequences();
-        var sign = new NodeSign(board.journal());
-        var nodes = new Heartbeat(timing::elapsed, sign.read());
+        var nodes = new NodeWatch(board.journal(), timing);
         boolean told = false;
         while (true) {
             lead.check();
@@ -123,7 +122,7 @@ final class Cut {
                 return true;
             }
             // Shards that move on without a word belong to older nodes, which a claim would disturb.
-            if (roll.isEmpty() && nodes.hasStopped(sign.read(), ROLL_CALL) && sequences.equals(sequences())) {
+            if (roll.isEmpty() && nodes.isSilentFor(ROLL_CALL) && sequences.equals(sequences())) {
                 roll.close();
                 return false;
             }

@@ -7,6 +7,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.cut.Board.Posted;
 import kontor.store.cut.Order.Phase;
+import kontor.store.spi.Timing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

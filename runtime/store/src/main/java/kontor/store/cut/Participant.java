@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.backend.Parallel;
 import kontor.store.cut.Order.Phase;
 import kontor.store.cut.Report.State;
+import kontor.store.spi.Timing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

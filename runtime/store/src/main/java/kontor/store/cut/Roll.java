@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import kontor.store.cut.Report.State;
 import kontor.store.spi.Heartbeat;
+import kontor.store.spi.Timing;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of one attempt, as their reports show them to the backup. */

@@ -21,6 +21,7 @@ import kontor.kernel.port.Write;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.ForwardingReads;
+import kontor.store.spi.Timing;
 
 /** Lets a node take part in the backups of its shared store, by passing each write through the {@link WriteGate}. */
 public final class WatchedWrites extends ForwardingReads {

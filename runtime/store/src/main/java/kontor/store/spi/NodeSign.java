@@ -3,6 +3,7 @@ package kontor.store.spi;
 import static kontor.kernel.port.Futures.await;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -12,6 +13,8 @@ import kontor.store.journal.PlainJournal.Snapshot;
 
 /** The sign that nodes are running on a shared store: one small snapshot, which each overwrites every few seconds. All calls block. */
 public record NodeSign(PlainJournal journal) {
+    public static final Duration PERIOD = Duration.ofSeconds(2);
+
     /** Writes a sign that differs from all before it. */
     public void renew() {
         var sign = Journals.packed(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
@@ -19,13 +22,13 @@ public record NodeSign(PlainJournal journal) {
     }
 
     /** Returns a text that changes while a node runs; empty if none has ever signed. */
-    public String read() {
+    String read() {
         return last().map(sign -> new String(sign.payload().bytes(), StandardCharsets.US_ASCII))
                 .orElse("");
     }
 
     /** Returns the time of the last sign, by the clock of its node. */
-    public Optional<Instant> renewedAt() {
+    Optional<Instant> renewedAt() {
         return last().map(sign -> Instant.ofEpochMilli(sign.time()));
     }
 

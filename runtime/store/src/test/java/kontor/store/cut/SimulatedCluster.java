@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.spi.DocumentJournal;
+import kontor.store.spi.Timing;
 
 /**
  * Nodes with the real gate and participant, in virtual time, over rows that behave as a cluster's do: a write checks its epoch, and then

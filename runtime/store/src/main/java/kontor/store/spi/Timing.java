@@ -1,4 +1,4 @@
-package kontor.store.cut;
+package kontor.store.spi;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The clocks and timers, which a simulation replaces. They decide when to give up, never whether a cut is consistent. */
-interface Timing {
+/** The clocks and timers, which a simulation replaces. They decide when to give up, never whether data is consistent. */
+public interface Timing {
     Timing SYSTEM = new Timing() {
         @Override
         public Duration elapsed() {
