@@ -56,9 +56,7 @@ final class SweepQueue {
     /** Inspects the files that are due by a time, which may be later than the present. */
     void inspectDue(Instant by, Instant now, Inspection inspection) {
         // The files that this sweep queues again are left for the next.
-        var ends = IntStream.range(0, LEVELS)
-                .mapToObj(level -> queue(level).highest())
-                .toList();
+        var ends = IntStream.range(0, LEVELS).mapToObj(this::last).toList();
         var seen = new HashSet<String>();
         for (int level = 0; level < LEVELS; level++) {
             for (long next = 1; next <= ends.get(level); ) {
@@ -104,19 +102,41 @@ final class SweepQueue {
     }
 
     private void append(int level, Batch batch) {
-        append(level, batch, 1);
+        long number = appendAfter(queue(level).highest(), level, batch);
+        // The number may have been free only because a sweep has deleted it, and that sweep may delete it again.
+        if (!isLast(level, number)) {
+            appendAfter(last(level), level, batch);
+        }
     }
 
-    private void append(int level, Batch batch, int repeats) {
+    private long appendAfter(long last, int level, Batch batch) {
         var queue = queue(level);
-        long number = queue.highest() + 1;
+        long number = last + 1;
         while (!queue.tryWrite(number, batch)) {
             number = Math.max(number, queue.highest()) + 1;
         }
-        // The number may have been free only because a sweep has deleted it, and that sweep may be about to delete it
-        // again.
-        if (queue.highest() > number && repeats > 0) {
-            append(level, batch, repeats - 1);
+        return number;
+    }
+
+    // On Cassandra, reusing a number lowers the highest one, so only the entries show what came after it.
+    private boolean isLast(int level, long number) {
+        var entries = journal.read(queue(level).name(), number, Long.MAX_VALUE, 2);
+        return queue(level).highest() == number
+                && await(entries).stream()
+                        .map(PlainJournal.Entry::sequence)
+                        .toList()
+                        .equals(List.of(number));
+    }
+
+    /** Returns the last number that a level has used, also if the store's highest number was lowered. */
+    private long last(int level) {
+        long last = queue(level).highest();
+        while (true) {
+            var later = await(journal.read(queue(level).name(), last + 1, Long.MAX_VALUE, PAGE));
+            last = later.isEmpty() ? last : later.getLast().sequence();
+            if (later.size() < PAGE) {
+                return last;
+            }
         }
     }
 
