@@ -65,7 +65,15 @@ final class FileEntries {
     /** Replaces a version, unless there is a newer one. */
     boolean replace(String id, Version before, FileEntry after) {
         var payload = new PlainJournal.Packed(0, FORMAT, Json.bytes(Json.of(after)));
-        return Journals.tryAppend(journal, PREFIX + id, before.number + 1, System.currentTimeMillis(), payload);
+        return Journals.tryAppend(journal, PREFIX + id, before.number + 1, System.currentTimeMillis(), payload)
+                && isStored(id, before);
+    }
+
+    // Dropping frees the numbers of the dropped versions, so an append alone does not prove that there is no newer one.
+    private boolean isStored(String id, Version version) {
+        return version.number == 0
+                || !await(journal.read(PREFIX + id, version.number, version.number, 1))
+                        .isEmpty();
     }
 
     /** Deletes the versions before this one. */
