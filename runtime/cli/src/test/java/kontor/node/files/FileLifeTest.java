@@ -12,9 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -102,13 +104,21 @@ final class FileLifeTest {
 
     /** Deletes the messages that have ended, and sweeps as a node would in three or four days. */
     private static void sweep(Site site, boolean prunes) {
+        sweep(site, prunes, Instant.now().plus(Duration.ofDays(prunes ? 4 : 3)));
+    }
+
+    /** Does a store's first sweep, which reads all entries. For a week from then, a sweep finds only the files that are queued. */
+    private static void sweepFirst(Site site) {
+        sweep(site, false, Instant.now());
+    }
+
+    private static void sweep(Site site, boolean prunes, Instant time) {
         var config = site.config();
-        var later = Instant.now().plus(Duration.ofDays(prunes ? 4 : 3));
         try (var store = PersonalStore.ofCommand(OpenStore.withoutNouns(config, Meters.NONE), config.personalKeys())) {
             store.adopt(Businesses.load(List.of(jar)).code().model());
-            Futures.await(store.prune(prunes ? later : Instant.EPOCH));
+            Futures.await(store.prune(prunes ? time : Instant.EPOCH));
             new FileSweep(FilesSection.read(config, () -> "").orElseThrow(), store, store.fileKeys(), _ -> {})
-                    .deleteUnused(later, _ -> {});
+                    .deleteUnused(time, _ -> {});
         }
     }
 
@@ -159,8 +169,12 @@ final class FileLifeTest {
         var source = site("source", "backup.to = \"" + backup + "\"");
         String ada;
         String bob;
+        String unused;
         Instant beforeForgetting;
+        source.start().close();
+        sweepFirst(source);
         try (var stage = source.start()) {
+            unused = visitor(stage).upload("unused");
             ada = portrait(stage, "ada");
             bob = portrait(stage, "bob");
             beforeForgetting = Instant.now();
@@ -180,7 +194,13 @@ final class FileLifeTest {
             assertThat(visitor(stage).get("/files/" + ada).refusal()).isEqualTo("410 KON-1801");
             assertCommandsCarryBytes(stage, bob, "the face of bob");
         }
-        Files.delete(Studio.filesIn(backup.resolve("files")).getFirst());
+        assertThat(names(target.home)).contains(unused);
+        sweep(target, false);
+        assertThat(names(target.home)).contains(bob).doesNotContain(unused);
+        Files.delete(Studio.filesIn(backup.resolve("files")).stream()
+                .filter(file -> file.toString().contains(bob))
+                .findFirst()
+                .orElseThrow());
         assertThat(source.attempt("backup", "--verify").out()).contains("KON-1812", bob);
     }
 
@@ -203,9 +223,12 @@ final class FileLifeTest {
     void filesMoveToAClusterWithS3AndComeBackFromItsBackup() throws Exception {
         var source = site("source", "");
         String id;
+        String unused;
         try (var stage = source.start()) {
             id = portrait(stage, "ada");
+            unused = visitor(stage).upload("unused");
         }
+        sweepFirst(source);
         var shared = "store.kind = third, personal.keys = \"" + folder.resolve("keys") + "\"\n";
         assertThat(source.attempt("move", "--to", site("cluster", shared).conf())
                         .err())
@@ -233,8 +256,10 @@ final class FileLifeTest {
             visitor(stage).json("POST", "/db/Guest/ada/forget", "");
             await(() -> names(s3.files(bucket)), names -> names.contains(later) && !names.contains(id));
         }
+        assertThat(names(s3.files(bucket))).contains(unused);
+        sweep(cluster, false);
+        assertThat(names(s3.files(bucket))).contains(later).doesNotContain(unused);
         cluster.run("backup", folder.resolve("archives"));
-
         var restored = site("restored", "");
         restored.run("restore", "--from", folder.resolve("archives"));
         assertThat(names(folder.resolve("archives"))).contains(later).doesNotContain(id);
@@ -255,18 +280,22 @@ final class FileLifeTest {
         var source = site("source", "");
         String ada;
         String sleeper;
+        var unused = new ArrayList<String>();
         try (var stage = source.start()) {
+            unused.add(visitor(stage).upload("unused before the move"));
             ada = portrait(stage, "ada");
             var order = "{'id':'p','file':'%s'}".formatted(visitor(stage).upload("sleeping"));
             sleeper = stage.operator().send("Album.print", order);
             stage.operator().awaitState(sleeper, "sleeping");
         }
+        sweepFirst(source);
         var archives = folder.resolve("archives");
         var cluster = onPostgres("cluster", "backup.to = \"" + archives + "\"");
         source.run("move", "--to", cluster.conf());
         String bob;
         try (var stage = cluster.start()) {
             bob = portrait(stage, "bob");
+            unused.add(visitor(stage).upload("unused after the move"));
             var job = Files.createDirectory(folder.resolve("job"));
             assertThat(cluster.run("backup", "--data", job))
                     .contains("writes waited")
@@ -283,6 +312,9 @@ final class FileLifeTest {
                 .doesNotContain("KON-");
         var last = site("last", "");
         assertThat(restored.run("move", "--to", last.conf())).doesNotContain("KON-", "fault");
+        assertThat(names(last.home)).contains(unused);
+        sweep(last, false);
+        assertThat(names(last.home)).doesNotContain(unused);
 
         try (var stage = last.start()) {
             assertThat(visitor(stage).get("/files/" + ada).refusal()).isEqualTo("410 KON-1801");
@@ -295,6 +327,46 @@ final class FileLifeTest {
             stage.operator().finish(sleeper);
             assertThat(visitor(stage).get("/db/Album/p").at("/state/note")).isEqualTo("note.txt: sleeping");
         }
+    }
+
+    @Test
+    void aCopyOfTheDatabaseSweepsNothingWhileItIsPausedAndNeverDeletesTheFilesOfItsOriginal() throws Exception {
+        var server = PostgresServer.shared();
+        var place = folder.resolve("place");
+        var settings =
+                "files { place = \"%s\", grace = %s }, store { kind = postgres, postgres.url = \"%s?user=%s&password=%s\" }";
+        BiFunction<String, String, String> on = (database, grace) ->
+                settings.formatted(place, grace, server.url(database), PostgresServer.USER, server.password());
+        var database = server.newDatabase();
+        String cover;
+        String dump;
+        try (var stage = site("production", on.apply(database, "1d")).start()) {
+            cover = visitor(stage).upload("cover");
+            dump = server.dump(database, server);
+            stage.operator().write("POST", "/db/Album/a", "{'cover':'%s'}".formatted(cover));
+        }
+
+        var copy = site("copy", on.apply(dump, "1s"));
+        try (var staging = copy.start();
+                var production = site("production", on.apply(database, "2s")).start()) {
+            // By the time that this file is gone, the copy has had several turns.
+            var unused = visitor(production).upload("unused");
+            await(() -> names(place), names -> !names.contains(unused));
+            assertThat(visitor(staging).get("/files/" + cover).bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("cover");
+
+            staging.operator().write("POST", "/resume", "");
+
+            await(() -> visitor(staging).get("/files/" + cover + "/about").status(), status -> status == 404);
+            assertThat(visitor(production).get("/files/" + cover).bytes())
+                    .asString(UTF_8)
+                    .isEqualTo("cover");
+        }
+        assertThat(names(place)).contains(cover);
+        // This sweep does not ask who owns the place, so it shows that the refused one has left the file queued.
+        sweep(copy, false);
+        assertThat(names(place)).doesNotContain(cover);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import kontor.store.content.FileSweepContract;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.Guests;
 import kontor.testkit.contract.StoreFixtures;
@@ -18,6 +19,19 @@ public abstract class SharedStoreContract extends NodeStoreContract {
     @Override
     final boolean isShared() {
         return true;
+    }
+
+    @Nested
+    final class FileSweeps extends FileSweepContract {
+        @Override
+        protected JournalStore empty() {
+            return SharedStoreContract.this.empty(List.of(), StoreFixtures.SHARDS);
+        }
+
+        @Override
+        protected JournalStore again() {
+            return SharedStoreContract.this.again(StoreFixtures.SHARDS);
+        }
     }
 
     @Nested

@@ -2,10 +2,7 @@ package kontor.store.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,43 +35,6 @@ final class FileSweepTest {
     private FileEntries entries;
     private FileSweep sweep;
     private Instant now = START;
-
-    private static final class NoKeys implements FileKeys {
-        @Override
-        public boolean areUsed() {
-            return false;
-        }
-
-        @Override
-        public JsonNode seal(String id, JsonNode description) {
-            return description;
-        }
-
-        @Override
-        public JsonNode open(JsonNode sealed) {
-            return sealed;
-        }
-
-        @Override
-        public boolean isDestroyed(String id) {
-            return false;
-        }
-
-        @Override
-        public String nextDestroyed() {
-            return null;
-        }
-
-        @Override
-        public OutputStream encrypting(byte[] secret, OutputStream target) {
-            return target;
-        }
-
-        @Override
-        public InputStream decrypting(byte[] secret, InputStream source) {
-            return source;
-        }
-    }
 
     @BeforeEach
     void open(@TempDir Path folder) {
