@@ -27,6 +27,7 @@ import kontor.sdk.words.Condition.Operator;
 import kontor.store.SearchSize;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
+import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,7 @@ final class PersonalVectors {
     }
 
     private String actor(String id) {
-        return "vector|" + noun.firstName() + "|" + id;
+        return JournalName.VECTOR.of(noun.firstName() + "|" + id);
     }
 
     void embed(String id, long version, float[] vector, EntitySealer entities) {

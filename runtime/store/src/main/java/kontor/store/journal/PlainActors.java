@@ -1,5 +1,7 @@
 package kontor.store.journal;
 
+import kontor.store.spi.JournalName;
+
 /**
  * The persistent actors of a program that embeds Kontor. They share the {@link PlainJournal} with Kontor's own documents: releases, keys,
  * secrets, and the list of forgotten persons. No plugin lists, reads or changes those.
@@ -9,12 +11,7 @@ final class PlainActors {
 
     /** Whether a name is free for an actor. */
     static boolean isFree(String name) {
-        return !name.startsWith("kontor|")
-                && !name.startsWith("kontor-file|")
-                && !name.startsWith("kontor-owner|")
-                && !name.startsWith("kontor-refused|")
-                && !name.startsWith("vector|")
-                && !name.equals("personal");
+        return !JournalName.isReserved(name);
     }
 
     /** Returns an actor's name in the journal, which is its persistence id. */

@@ -30,6 +30,7 @@ public enum JournalName {
     FILE_SWEEP("kontor-file|sweep"),
     FILE_OWNER("kontor-owner"),
     REFUSED("kontor-refused"),
+    VECTOR("vector"),
 
     BACKUP_BOARD("kontor|cut", Scope.STORE),
     MOVE("kontor|move", Scope.STORE),
@@ -62,6 +63,16 @@ public enum JournalName {
     /** Returns the name of one of many documents of this kind. */
     public String of(String key) {
         return text + "|" + key;
+    }
+
+    /** Whether a name is the node's. All names with the same first part as one of these are, so that a later release can add some. */
+    public static boolean isReserved(String name) {
+        return Stream.of(values()).anyMatch(one -> one.reserves(name));
+    }
+
+    private boolean reserves(String name) {
+        var path = of("");
+        return this == PERSONAL ? name.equals(text) : name.startsWith(path.substring(0, path.indexOf('|') + 1));
     }
 
     /** Whether a move or a backup carries what is stored under a name. */
