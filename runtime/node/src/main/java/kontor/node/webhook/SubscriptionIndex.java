@@ -22,8 +22,8 @@ import kontor.pekko.LiveModel;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.WebhookSubscription;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.DocumentVersions;
 import kontor.store.spi.JournalName;
-import kontor.store.spi.Journals;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SubscriptionIndex implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionIndex.class);
-    private static final String CHANGES = JournalName.SUBSCRIPTIONS.text();
+
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final int POLLS_WAITED = 3;
     private static final int RETAINED_CHANGES = 16;
@@ -42,6 +42,9 @@ final class SubscriptionIndex implements AutoCloseable {
 
     private final JournalStore store;
     private final LiveModel models;
+    /** Only the numbers count. Their values are never read, and those of earlier releases have another form. */
+    private final DocumentVersions<Long> counter;
+
     private final @Nullable ScheduledExecutorService poller;
     private volatile Index index;
     private long seen;
@@ -62,8 +65,9 @@ final class SubscriptionIndex implements AutoCloseable {
     SubscriptionIndex(JournalStore store, LiveModel models, boolean clustered) {
         this.store = store;
         this.models = models;
+        this.counter = new DocumentVersions<>(store.plain(), JournalName.SUBSCRIPTIONS, Long.class);
         this.index = Index.of(List.of(), models.get());
-        this.seen = clustered ? changes() : 0;
+        this.seen = clustered ? counter.highest() : 0;
         load();
         this.poller = clustered
                 ? Executors.newSingleThreadScheduledExecutor(
@@ -109,22 +113,16 @@ final class SubscriptionIndex implements AutoCloseable {
         if (poller == null) {
             return;
         }
-        long next = changes() + 1;
+        long next = counter.highest() + 1;
         // If the number is taken, another node has just incremented the counter, which announces this change too.
-        Journals.tryAppend(store.plain(), CHANGES, next, new byte[1]);
-        if (next > RETAINED_CHANGES) {
-            await(store.plain().delete(CHANGES, next - RETAINED_CHANGES));
-        }
+        counter.tryWrite(next, next);
+        counter.deleteUpTo(next - RETAINED_CHANGES);
         Thread.sleep(POLL.multipliedBy(POLLS_WAITED));
-    }
-
-    private long changes() {
-        return await(store.plain().highest(CHANGES));
     }
 
     private void poll() {
         try {
-            long changes = changes();
+            long changes = counter.highest();
             if (changes != seen) {
                 load();
                 seen = changes;

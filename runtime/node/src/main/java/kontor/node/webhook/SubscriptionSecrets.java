@@ -49,15 +49,15 @@ final class SubscriptionSecrets {
     /** Generates the first or the next secret, at most once per step. */
     void renew(String subscription, Duration overlap, String step, Instant now) {
         var versions = versions(subscription);
-        long highest = versions.highest();
-        var before = of(subscription).orElse(null);
+        var stored = versions.current();
+        var before = stored.value().orElse(null);
         if (before != null && before.step().equals(step)) {
             return;
         }
         var previous = before == null || overlap.isZero() ? null : before.current();
         var keys = new Keys(StandardSecrets.generate(), previous, now.plus(overlap), step);
-        versions.write(highest + 1, keys);
-        versions.deleteUpTo(highest);
+        versions.write(stored.number() + 1, keys);
+        versions.deleteUpTo(stored.number());
     }
 
     void delete(String subscription) {

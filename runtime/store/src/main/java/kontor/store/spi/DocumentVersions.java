@@ -22,9 +22,20 @@ public record DocumentVersions<T>(PlainJournal journal, String name, Class<T> ty
 
     /** Returns the newest version if its number is above this one. */
     public Optional<Version<T>> newerThan(long number) {
-        return Journals.newest(journal, name, number)
-                .map(entry -> new Version<>(
-                        entry.sequence(), Wire.read(entry.payload().bytes(), type)));
+        return Journals.newest(journal, name, number).map(entry -> new Version<>(entry.sequence(), valueOf(entry)));
+    }
+
+    /** Returns the version that a change has to follow. It has no value if none was written, or all are deleted. */
+    public Version<Optional<T>> current() {
+        // Read first: a version that is written in between must take the next number, and not be overwritten.
+        long highest = highest();
+        return Journals.newestFrom(journal, name, Math.max(1, highest))
+                .map(entry -> new Version<>(entry.sequence(), Optional.of(valueOf(entry))))
+                .orElseGet(() -> new Version<>(highest, Optional.empty()));
+    }
+
+    private T valueOf(PlainJournal.Entry entry) {
+        return Wire.read(entry.payload().bytes(), type);
     }
 
     /** Returns the highest number that was ever written, or 0. */

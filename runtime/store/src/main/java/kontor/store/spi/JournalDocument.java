@@ -17,11 +17,10 @@ public record JournalDocument<T>(PlainJournal journal, String name, Class<T> typ
     public T update(UnaryOperator<T> change) {
         var versions = versions();
         while (true) {
-            // Read first: a version that is written in between must take the next number, and not be overwritten.
-            long deleted = versions.highest();
-            var before = versions.newerThan(0).orElseGet(() -> new DocumentVersions.Version<>(deleted, initial));
-            var after = change.apply(before.value());
-            if (after.equals(before.value()) || versions.tryWrite(before.number() + 1, after)) {
+            var current = versions.current();
+            var before = current.value().orElse(initial);
+            var after = change.apply(before);
+            if (after.equals(before) || versions.tryWrite(current.number() + 1, after)) {
                 return after;
             }
         }

@@ -51,8 +51,11 @@ public final class Journals {
 
     /** Returns the newest entry of a name if its number is above this one. */
     public static Optional<Entry> newest(PlainJournal journal, String name, long after) {
-        // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
-        long from = Math.max(after + 1, await(journal.highest(name)));
+        return newestFrom(journal, name, Math.max(after + 1, await(journal.highest(name))));
+    }
+
+    // On Cassandra a very late write can lower the highest number, so the entries after it are read, too.
+    static Optional<Entry> newestFrom(PlainJournal journal, String name, long from) {
         return await(journal.read(name, from, Long.MAX_VALUE, PAGE)).stream().reduce((_, later) -> later);
     }
 
