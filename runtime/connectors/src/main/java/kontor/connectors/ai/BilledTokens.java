@@ -3,12 +3,13 @@ package kontor.connectors.ai;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.langchain4j.model.output.TokenUsage;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import kontor.connectors.ai.AiSettings.Served;
 import kontor.kernel.model.Json;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.apache.commons.collections4.map.LRUMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class BilledTokens {
     private static final int MAX_STEPS = 1_000;
 
-    private final LinkedHashMap<String, TokenUsage> byStep = new LinkedHashMap<>();
+    private final Map<String, TokenUsage> byStep = new LRUMap<>(MAX_STEPS, 16);
 
     /**
      * The step that makes a request.
@@ -33,9 +34,6 @@ final class BilledTokens {
             // The library adds only usages of one class.
             byStep.merge(
                     step.key(), new TokenUsage(usage.inputTokenCount(), usage.outputTokenCount()), TokenUsage::sum);
-        }
-        if (byStep.size() > MAX_STEPS) {
-            byStep.pollFirstEntry();
         }
     }
 

@@ -1,10 +1,10 @@
 package kontor.node.whatif;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import kontor.kernel.guard.Brake;
 import kontor.kernel.guard.Fence;
+import kontor.kernel.port.Futures;
 import kontor.testkit.virtual.CodeThreads;
 
 /** Stops the calls that a business makes outside its steps while it runs in a copy. A release that the work loads is stopped on every thread. */
@@ -18,15 +18,12 @@ public final class Fenced {
         var mark = new Object();
         try (var fence = Fence.where(() -> CodeThreads.isCurrent() || mark.equals(COMMAND.get()))) {
             // The copy and its runs take turns many times for each message, which is cheap only among virtual threads.
-            return CompletableFuture.supplyAsync(
-                            () -> {
-                                COMMAND.set(mark);
-                                return fence.adopting(() -> work.apply(fence));
-                            },
-                            Thread::startVirtualThread)
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            return Futures.await(CompletableFuture.supplyAsync(
+                    () -> {
+                        COMMAND.set(mark);
+                        return fence.adopting(() -> work.apply(fence));
+                    },
+                    Thread::startVirtualThread));
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -15,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import kontor.ingress.Foresight;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Futures;
 import kontor.kernel.release.Past;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -95,18 +95,15 @@ public final class NodeForecasts implements Foresight {
         var question = new Question((int) days, subject);
         var job = job(question);
         try {
-            var report = job.report
-                    .copy()
-                    .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            var report = Futures.await(job.report.copy().orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS));
             forget(question, job);
             return new Answer.Ready(Json.of(report));
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof TimeoutException) {
+        } catch (RuntimeException e) {
+            if (Futures.cause(e) instanceof TimeoutException) {
                 return new Answer.Working(job.progress);
             }
             forget(question, job);
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            throw e;
         }
     }
 

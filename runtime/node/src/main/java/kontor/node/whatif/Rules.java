@@ -1,12 +1,13 @@
 package kontor.node.whatif;
 
-import java.util.LinkedHashMap;
+import java.util.Map;
 import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.EmbedRule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.EachPage;
+import org.apache.commons.collections4.map.LRUMap;
 import org.jspecify.annotations.Nullable;
 
 /** Attributes the work of built-in rules, such as an invoice or a mail, to the rule of the business that has asked for it. */
@@ -14,7 +15,7 @@ final class Rules {
     /** A built-in run's messages follow it closely, or else count for its own rule. */
     private static final int REMEMBERED = 100_000;
 
-    private final LinkedHashMap<String, String> askers = new LinkedHashMap<>();
+    private final Map<String, String> askers = new LRUMap<>(REMEMBERED, 16);
 
     /** Whether a rule only keeps embeddings or subscribers up to date. A copy has neither. */
     static boolean isUpkeep(String rule) {
@@ -54,9 +55,6 @@ final class Rules {
                 : message.cause().rule();
         var asker = askers.getOrDefault(run.id(), askers.getOrDefault(parent, cause == null ? run.rule() : cause));
         askers.put(run.id(), asker);
-        if (askers.size() > REMEMBERED) {
-            askers.pollFirstEntry();
-        }
         return asker;
     }
 }
