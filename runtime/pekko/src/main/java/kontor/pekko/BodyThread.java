@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.guard.Brake;
+import kontor.kernel.run.AttemptTimeout;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
 import kontor.sdk.spi.Code;
@@ -19,9 +20,6 @@ import org.slf4j.MDC;
  */
 final class BodyThread {
     private static final Logger LOG = LoggerFactory.getLogger(BodyThread.class);
-
-    /** An interrupted body has this long to end by itself. Then its loops are stopped, and its run goes on without it. */
-    private static final Duration GRACE = Duration.ofSeconds(5);
 
     /** The next attempt waits no longer for a body that nothing stops. */
     private static final Duration GIVEN_UP = Duration.ofSeconds(30);
@@ -85,7 +83,8 @@ final class BodyThread {
         interruption = reason;
         // Not on the caller's thread, which may be an actor's: an interrupt closes channels, and that can block.
         Thread.startVirtualThread(() -> code.interrupt(thread::interrupt));
-        CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
+        // If the body does not end by itself, its loops are stopped, and its run goes on without it.
+        CompletableFuture.delayedExecutor(AttemptTimeout.GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> stop(reason));
         var _ = gone.completeOnTimeout(null, GIVEN_UP.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -137,14 +137,14 @@ final class BackupCommand extends BaseCommand {
     private int rehearse(NodeConfig config) {
         var source =
                 BackupSource.of(from == null ? target : from, config).orElseThrow(() -> usage(Restoration.NO_PLACE));
+        var progress = new ShownRestore(err());
         var result = ScratchFolder.use(config, scratch -> switch (source) {
             case Snapshot snapshot ->
-                new SnapshotRestoration(config, snapshot, scratch, OnDamage.REFUSE, new ShownRestore(err())).rehearse();
+                new SnapshotRestoration(config, snapshot, scratch, OnDamage.REFUSE, progress).rehearse();
             case Destination(var place) ->
                 ArchiveRestoration.applies(config, place, null)
-                        ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, new ShownRestore(err()))
-                                .rehearse()
-                        : new Restoration(config, place, scratch, OnDamage.REFUSE, new ShownRestore(err())).rehearse();
+                        ? new ArchiveRestoration(config, place, scratch, OnDamage.REFUSE, progress).rehearse()
+                        : new Restoration(config, place, scratch, OnDamage.REFUSE, progress).rehearse();
         });
         var problems = result.problems();
         var moment = result.restored().moment();

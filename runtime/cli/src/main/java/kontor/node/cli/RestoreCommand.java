@@ -16,6 +16,7 @@ import kontor.node.restore.BackupSource.Snapshot;
 import kontor.node.restore.Restoration;
 import kontor.node.restore.Restoration.OnDamage;
 import kontor.node.restore.RestoreFolder;
+import kontor.node.restore.RestoreProgress;
 import kontor.node.restore.RestoredParts;
 import kontor.node.restore.SnapshotRestoration;
 import kontor.sdk.KontorException;
@@ -103,8 +104,8 @@ final class RestoreCommand extends BaseCommand {
                 Set.of(),
                 "an archive",
                 work -> archived
-                        ? new ArchiveRestoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at)
-                        : new Restoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at));
+                        ? new ArchiveRestoration(config, place, work, onDamage(), progress()).restore(at)
+                        : new Restoration(config, place, work, onDamage(), progress()).restore(at));
     }
 
     // A snapshot has no keys, so their folder may be in the data folder already.
@@ -118,8 +119,7 @@ final class RestoreCommand extends BaseCommand {
                 config,
                 keys.orElse(Set.of()),
                 "a snapshot",
-                work -> new SnapshotRestoration(config, snapshot, work, onDamage(), new ShownRestore(err()))
-                        .restore(at));
+                work -> new SnapshotRestoration(config, snapshot, work, onDamage(), progress()).restore(at));
     }
 
     private int restoreFolder(
@@ -135,10 +135,13 @@ final class RestoreCommand extends BaseCommand {
         }
     }
 
+    private RestoreProgress progress() {
+        return new ShownRestore(err());
+    }
+
     private int restoreShared(NodeConfig config, Place place) {
         var result = ScratchFolder.use(
-                config,
-                work -> new ArchiveRestoration(config, place, work, onDamage(), new ShownRestore(err())).restore(at));
+                config, work -> new ArchiveRestoration(config, place, work, onDamage(), progress()).restore(at));
         requireAccepted(result, "no node starts on " + config.store().place() + "; drop it, and");
         print(config.store().place(), result, "an archive");
         return ExitCode.OK;

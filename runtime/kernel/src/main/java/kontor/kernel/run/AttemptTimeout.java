@@ -16,7 +16,7 @@ import org.jetbrains.annotations.ApiStatus;
  */
 @ApiStatus.Internal
 public record AttemptTimeout(Duration limit, boolean finishesStep) {
-    /** The grace period. It begins once a call to a connector that is in flight has ended. */
+    /** The time that an attempt or the body of a step gets to end by itself. That of an attempt begins once its call to a connector has ended. */
     public static final Duration GRACE = Duration.ofSeconds(5);
 
     /** Returns the timeout of the attempt that a ticket starts. */
@@ -26,20 +26,18 @@ public record AttemptTimeout(Duration limit, boolean finishesStep) {
 
     /** Returns the end of an attempt that has stopped by itself after the timeout, for the given reason. */
     public End endOf(End own) {
-        return own instanceof End.Unreachable ? abandoned() : new End.Threw(Code.TIMED_OUT, detail());
+        return own instanceof End.Unreachable ? abandoned() : timedOut("");
     }
 
     /** Returns the end of an attempt that has been abandoned. */
     public End abandoned() {
         return finishesStep
-                ? new End.Threw(
-                        Code.TIMED_OUT,
-                        detail() + "; a step that had no result may have had its effect, and an undo after it was not"
-                                + " reached. Check that effect, or register its undo before the step")
-                : new End.Threw(Code.TIMED_OUT, detail());
+                ? timedOut("; a step that had no result may have had its effect, and an undo after it was not"
+                        + " reached. Check that effect, or register its undo before the step")
+                : timedOut("");
     }
 
-    private String detail() {
-        return "at work for longer than its timeout of " + limit;
+    private End timedOut(String advice) {
+        return new End.Threw(Code.TIMED_OUT, "at work for longer than its timeout of " + limit + advice);
     }
 }
