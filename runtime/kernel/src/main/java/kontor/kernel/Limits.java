@@ -39,6 +39,9 @@ public final class Limits {
     /** The number of items of one {@code all} or {@code first}: as many as a list of entities has. */
     public static final int BRANCHES = 10_000;
 
+    /** The number of entities of one transaction. */
+    public static final int TRANSACTION = 500;
+
     /** The number of rows that {@code list} returns. */
     public static final int ROWS = 10_000;
 

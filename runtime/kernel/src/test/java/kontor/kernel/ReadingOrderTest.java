@@ -55,7 +55,7 @@ class ReadingOrderTest {
             // Events and envelopes hold the sealed FlowRow and GateSignal, and Gateway returns FlowFigures. All name a
             // gate.
             "flow.FlowRow flow.GateEntry flow.Pass flow.Notice flow.GateSignal flow.GateRequest flow.Stage",
-            "flow.Superseded flow.FlowFigures flow.GateId",
+            "flow.Superseded flow.FlowFigures flow.GateId flow.TransactionRow",
             // GateId takes the Model, which takes a run. Lineage and PersonalData take the Model that returns them.
             "model.Model model.Deployment model.Lineage personal.PersonalData");
 
@@ -80,7 +80,7 @@ class ReadingOrderTest {
             flow.Routes > run.RunRecord
             entity.DirectCreate > run.RunHost
             entity.EarlierEffect > port.Store run.RunHost
-            entity.Entities > where.Matching
+            entity.Entities > where.FilterTranslation where.Matching
             entity.EntityInput > run.RunHost
             entity.EntityMachine > port.Store run.RunHost shard.Incarnation
             entity.EntityWrites > port.WriteSizes run.RunHost

@@ -9,6 +9,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues.Value;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -141,6 +142,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             case Routed.Step(var request, var replyTo) -> step(request, replyTo);
             case Routed.InsideStep(var request, var caller) -> step(request, caller);
             case Routed.Holds request -> current.handle(new EntityInput.Holds(request.value(), request.replyTo()));
+            case Routed.Decided decided -> decided(decided);
             case Routed.Look look ->
                 shard.incarnation().durable().thenRun(() -> look.replyTo().tell(state));
             case Routed.Idle _ -> {
@@ -192,8 +194,8 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     private void handOver(Routed.ForEntity request) {
         passivate();
         // The shard buffers the message until this actor has stopped.
-        if (request instanceof Routed.InsideStep step) {
-            shard.entities().tell(step);
+        if (request instanceof Routed.InsideStep || request instanceof Routed.Decided) {
+            shard.entities().tell(request);
         } else if (!(request instanceof Routed.Idle)) {
             node.region().tell(request);
         }
@@ -211,6 +213,13 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         if (shard.incarnation().admits(caller)) {
             stayIfAskedAgain();
             current.handle(new EntityInput.Step(request, caller));
+        }
+    }
+
+    // The decision of an earlier incarnation may never have become durable.
+    private void decided(Routed.Decided decided) {
+        if (decided.from().equals(shard.incarnation())) {
+            current.handle(decided.decision());
         }
     }
 
@@ -317,6 +326,21 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             if (!pending.isEmpty()) {
                 shard.tell(new ShardCommand.Caused(pending));
             }
+        }
+
+        @Override
+        public TransactionRow.@Nullable Reservation reservation() {
+            return shard.incarnation().reserved().of(noun, id);
+        }
+
+        @Override
+        public void reserve(TransactionRow.Reservation reservation) {
+            shard.incarnation().reserved().add(reservation);
+        }
+
+        @Override
+        public void applied(TransactionRow.Reservation reservation) {
+            shard.tell(new ShardCommand.Applied(reservation));
         }
 
         @Override

@@ -25,7 +25,7 @@ final class LocalEntities {
         this.shard = shard;
     }
 
-    synchronized void tell(Routed.InsideStep step) {
+    synchronized void tell(Routed.ForEntity step) {
         loaded.getOrDefault(new Key(step.noun(), step.id()), shard).tell(step);
     }
 

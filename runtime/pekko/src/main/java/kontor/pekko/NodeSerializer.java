@@ -50,6 +50,8 @@ final class NodeSerializer extends SerializerWithStringManifest {
             Map.entry(EntityAnswer.Done.class, "entity-done"),
             Map.entry(EntityAnswer.Refused.class, "entity-refused"),
             Map.entry(EntityAnswer.Unavailable.class, "entity-unavailable"),
+            Map.entry(EntityAnswer.Prepared.class, "entity-prepared"),
+            Map.entry(EntityAnswer.Contended.class, "entity-contended"),
             Map.entry(EntityState.class, "entity-state"),
             Map.entry(Allowance.class, "allowance"),
             Map.entry(ShardActor.ShardStopped.class, "gone"));

@@ -3,10 +3,12 @@ package kontor.pekko;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.entity.EntityState;
@@ -29,6 +31,7 @@ import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -39,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries out a run's requests through its shard actor, the entities and the connectors. */
 final class PekkoRunHost implements RunHost {
+    /** The role of the nodes that know transactions and conditional writes. */
+    static final String TRANSACTIONS_ROLE = "transactions";
+
     private static final Progress NOTHING = new Progress(List.of(), List.of());
 
     private final NodeContext node;
@@ -315,7 +321,38 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        var answer = await(answerTo(request));
+        return available(answerTo(request));
+    }
+
+    @Override
+    public List<EntityAnswer> prepare(List<EntityRequest> requests) {
+        var answers = new ArrayList<CompletionStage<EntityAnswer>>();
+        for (var request : requests) {
+            var call = new EntityCall(node, model, localShard, request);
+            answers.add(localShard.incarnation().contains(request.id()) ? call.inside() : call.ask(request));
+        }
+        return answers.stream().map(this::available).toList();
+    }
+
+    @Override
+    public void transact(Progress progress, TransactionMove move) {
+        var placed = execution.record();
+        localShard.tell(new ShardCommand.Transact(execution.run, execution.token, progress, move));
+        placed.join();
+    }
+
+    @Override
+    public long nonce() {
+        return ThreadLocalRandom.current().nextLong();
+    }
+
+    @Override
+    public boolean hasOlderNode() {
+        return node.settings().clustered() && !Membership.allHave(node.system(), TRANSACTIONS_ROLE);
+    }
+
+    private EntityAnswer available(CompletionStage<EntityAnswer> stage) {
+        var answer = await(stage);
         if (answer instanceof EntityAnswer.Unavailable(var detail)) {
             finish(NOTHING, new End.Unreachable(detail));
         }

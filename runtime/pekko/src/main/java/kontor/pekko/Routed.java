@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Ids;
@@ -17,6 +18,7 @@ import kontor.sdk.Allowance;
 import kontor.sdk.Rate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A message that is sent through the shard region, to a shard actor or to one of the shard's entities. */
@@ -114,6 +116,10 @@ public sealed interface Routed {
             return request.id();
         }
     }
+
+    /** The decision about an entity's reservation, from an incarnation of its own shard. */
+    @ApiStatus.Internal
+    record Decided(String noun, String id, EntityInput decision, Incarnation from) implements ForEntity {}
 
     /** Asks for an entity's state in memory. */
     record Look(String noun, String id, ActorRef<EntityState> replyTo) implements ForEntity {}

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import kontor.kernel.entity.EntityInput;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.port.Futures;
 import kontor.kernel.rate.Buckets;
 import kontor.kernel.shard.Effect;
@@ -47,6 +49,7 @@ final class ShardActor {
     private final NodeContext node;
     private final ActorRef<Routed> self;
     private final Incarnation incarnation;
+    private final LocalEntities entities;
     private final RunExecutor runs;
     private final ShardDriver driver;
     private final ActorRef<Object> scheduler;
@@ -92,7 +95,9 @@ final class ShardActor {
             machine.pause();
         }
         this.incarnation = new Incarnation(shard, settings.shards(), node.store(), this::enqueue);
-        var localShard = new LocalShard(incarnation, shard, epoch, self, new LocalEntities(entities));
+        incarnation.reserved().recover(snapshot);
+        this.entities = new LocalEntities(entities);
+        var localShard = new LocalShard(incarnation, shard, epoch, self, this.entities);
         this.runs = new RunExecutor(node, localShard);
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
@@ -294,6 +299,12 @@ final class ShardActor {
             case Effect.RequestCancel(var run) -> runs.cancel(run);
             case Effect.RequestStop(var run) -> runs.stop(run);
             case Effect.Abandon(var run, var token) -> runs.forget(run, token);
+            case Effect.Apply(var reservation, var next) ->
+                tellEntity(reservation.entity(), new EntityInput.Commit(reservation.transaction(), next));
+            case Effect.Unreserve(var reservation) -> {
+                incarnation.reserved().remove(reservation);
+                tellEntity(reservation.entity(), new EntityInput.Unreserve(reservation.transaction()));
+            }
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted submitted -> reply(submitted.waiter(), submitted);
             case Effect.Operated operated -> reply(operated.waiter(), operated);
@@ -314,6 +325,10 @@ final class ShardActor {
                 MessageMatcher.announce(node, message);
             }
         }
+    }
+
+    private void tellEntity(EntityVersion entity, EntityInput decision) {
+        entities.tell(new Routed.Decided(entity.noun(), entity.id(), decision, incarnation));
     }
 
     private void reply(Object waiter, Object answer) {

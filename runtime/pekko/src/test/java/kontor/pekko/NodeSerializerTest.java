@@ -23,6 +23,8 @@ import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.flow.FlowFigures;
+import kontor.kernel.message.EntityVersion;
+import kontor.kernel.message.TransactionLink;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Lineage;
@@ -52,6 +54,10 @@ class NodeSerializerTest {
     private static final Set<Class<?>> HOME = Set.of(
             Routed.Idle.class,
             Routed.InsideStep.class,
+            Routed.Decided.class,
+            ShardCommand.Transact.class,
+            ShardCommand.Reserved.class,
+            ShardCommand.Applied.class,
             ShardCommand.Append.class,
             ShardCommand.Sync.class,
             Routed.Stop.class,
@@ -122,6 +128,18 @@ class NodeSerializerTest {
         }
         if (raw == EntityCommand.WithoutRules.class) {
             return List.of(new EntityCommand.WithoutRules(new EntityCommand.IfVersion(new EntityCommand.Delete(), 3)));
+        }
+        if (raw == EntityCommand.Sequence.class) {
+            return List.of(new EntityCommand.Sequence(
+                    List.of(new EntityCommand.Require(Json.object()), new EntityCommand.Delete())));
+        }
+        if (raw == EntityCommand.Prepare.class) {
+            return List.of(new EntityCommand.Prepare(
+                    new EntityCommand.Sequence(List.of(new EntityCommand.Delete())), "run.1", 3, true));
+        }
+        if (raw == TransactionLink.class) {
+            return List.of(
+                    new TransactionLink(new EntityVersion("Order", "o1", 2), Map.of("Order/o1", List.of("person"))));
         }
         var known = known(raw);
         return known != null ? List.of(known) : records(raw, nulls);

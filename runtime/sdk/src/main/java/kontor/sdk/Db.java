@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import kontor.sdk.spi.Aggregate;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
+import kontor.sdk.spi.TransactionWrites;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Field;
 import kontor.sdk.words.Noun;
@@ -70,6 +72,34 @@ public final class Db {
     @SafeVarargs
     public final <E> E update(Noun<E> noun, String id, Change<E>... changes) {
         return Run.current().update(noun, id, Arrays.asList(changes));
+    }
+
+    /**
+     * Applies the changes to an entity if it meets the condition, and returns its new state. Returns empty if it does not,
+     * or if there is no such entity. The entity itself tests the condition, so no other write can come between the test and
+     * the changes: {@code db.tryUpdate($.Order, id, where($.Order.status.is(HELD)), $.Order.status.to(PAID))}.
+     */
+    @SafeVarargs
+    public final <E> Optional<E> tryUpdate(Noun<E> noun, String id, Where<E> where, Change<E>... changes) {
+        return Run.current().tryUpdate(noun, id, where, Arrays.asList(changes));
+    }
+
+    /**
+     * Changes up to 500 entities in one serializable transaction: all changes happen, or none.
+     *
+     * <pre>{@code
+     * db.atomically(tx -> {
+     *     tx.update($.Wallet, from, $.Wallet.cents.minus(cents));
+     *     tx.update($.Wallet, to, $.Wallet.cents.plus(cents));
+     * });
+     * }</pre>
+     *
+     * <p>The body only collects conditions and changes, and must not read, send or call anything (KON-2542). If an entity
+     * refuses its part, nothing is changed, and a {@link KontorException} names the entity and the reason. A transaction
+     * waits for others that use the same entities; it is never refused because of them.
+     */
+    public Committed atomically(Consumer<Transaction> body) {
+        return Run.current().atomically(writes -> body.accept(new Transaction(writes)));
     }
 
     /** Applies the changes to an entity, or creates the entity from them if it does not exist. */
@@ -171,5 +201,68 @@ public final class Db {
     /** Embeds a text, and runs a semantic search with its embedding. */
     public <E> List<Found<E>> search(Noun<E> noun, String text, Where<E> where, int limit) {
         return search(noun, Run.current().embed(text), where, limit);
+    }
+
+    // These types are nested, so that they cannot collide with a business's own noun Transaction.
+
+    /**
+     * Collects the conditions and changes of a transaction. Those for one entity are evaluated in the order in which they
+     * were added, and become one event of its history.
+     */
+    public static final class Transaction {
+        private final TransactionWrites writes;
+
+        private Transaction(TransactionWrites writes) {
+            this.writes = writes;
+        }
+
+        /** Requires that an entity exists (KON-2417), and includes it in the result. */
+        public <E> void require(Noun<E> noun, String id) {
+            writes.require(noun, id, new Where<>(List.of()));
+        }
+
+        /** Requires that an entity exists (KON-2417) and meets a condition (KON-2416). */
+        public <E> void require(Noun<E> noun, String id, Where<E> where) {
+            writes.require(noun, id, where);
+        }
+
+        /**
+         * Creates an entity, and returns its id. An entity without an id gets a new one. The transaction is refused if the id
+         * (KON-2409) or a {@link Unique} value (KON-2411) is taken.
+         */
+        public <E> String create(Noun<E> noun, E entity) {
+            return writes.create(noun, entity);
+        }
+
+        /** Applies the changes to an entity. The transaction is refused (KON-2417) if there is no such entity. */
+        @SafeVarargs
+        public final <E> void update(Noun<E> noun, String id, Change<E>... changes) {
+            writes.update(noun, id, Arrays.asList(changes));
+        }
+
+        /** Applies the changes to an entity, or creates the entity from them if it does not exist. */
+        @SafeVarargs
+        public final <E> void upsert(Noun<E> noun, String id, Change<E>... changes) {
+            writes.upsert(noun, id, Arrays.asList(changes));
+        }
+
+        /** Creates the entity, or replaces the state of the one that has its id. Returns the id. */
+        public <E> String upsert(Noun<E> noun, E entity) {
+            return writes.put(noun, entity);
+        }
+
+        /** Deletes an entity but keeps its history. The transaction is refused (KON-2417) if there is no such entity. */
+        public <E> void delete(Noun<E> noun, String id) {
+            writes.delete(noun, id);
+        }
+    }
+
+    /** The entities of a transaction, as of its commit. An entity that it did not name is refused with KON-2544. */
+    public interface Committed {
+        /** Returns an entity. Refused (KON-2410) if the transaction has deleted it. */
+        <E> E get(Noun<E> noun, String id);
+
+        /** Returns the version of an entity, which a later transaction can require. */
+        long version(Noun<?> noun, String id);
     }
 }

@@ -27,7 +27,13 @@ public final class CommandTranslation {
                 new EntityCommand.Update(changes(noun, changes), create);
             case EntityCommand.IfVersion(var then, var version) -> new EntityCommand.IfVersion(to(noun, then), version);
             case EntityCommand.WithoutRules(var then) -> new EntityCommand.WithoutRules(to(noun, then));
-            case EntityCommand.Delete _ -> command;
+            case EntityCommand.Sequence(var commands) ->
+                new EntityCommand.Sequence(
+                        commands.stream().map(one -> to(noun, one)).toList());
+            case EntityCommand.Prepare(var then, var transaction, var coordinator, var waits) ->
+                new EntityCommand.Prepare(to(noun, then), transaction, coordinator, waits);
+            // A condition is translated when it is tested.
+            case EntityCommand.Delete _, EntityCommand.Require _ -> command;
         };
     }
 
@@ -73,7 +79,10 @@ public final class CommandTranslation {
                         .toList();
             }
             case EntityCommand.WithoutRules(var then) -> misfits(noun, then);
-            case EntityCommand.IfVersion _, EntityCommand.Delete _ -> List.of();
+            case EntityCommand.Prepare prepare -> misfits(noun, prepare.command());
+            case EntityCommand.Sequence(var commands) ->
+                commands.stream().flatMap(one -> misfits(noun, one).stream()).toList();
+            case EntityCommand.IfVersion _, EntityCommand.Delete _, EntityCommand.Require _ -> List.of();
         };
     }
 }

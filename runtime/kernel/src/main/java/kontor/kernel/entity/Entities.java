@@ -28,6 +28,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.text.InstantText;
+import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Matching;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +60,56 @@ public final class Entities {
             case Delete _ ->
                 state.exists() ? happens(Kind.DELETED, state, current(state), asked) : missing(noun, id, state);
             case EntityCommand.WithoutRules(var then) -> unchecked(noun, id, state, then, asked);
+            case EntityCommand.Require(var where) -> require(noun, id, state, where);
+            case EntityCommand.Sequence(var commands) -> sequence(noun, id, state, commands, asked);
+            case EntityCommand.Prepare prepare -> unchecked(noun, id, state, prepare.command(), asked);
             case IfVersion(var then, var version) ->
                 !state.exists() || (version >= 0 && version != state.version())
                         ? otherVersion(noun, id, state, version)
                         : unchecked(noun, id, state, then, asked);
         };
+    }
+
+    private static Decision require(NounModel noun, String id, EntityState state, JsonNode where) {
+        if (!state.exists()) {
+            return missing(noun, id, state);
+        }
+        return Matching.test(FilterTranslation.recorded(noun, where), noun, id, state)
+                ? new Decision.Unchanged(current(state), state.version())
+                : refused(
+                        Code.CONDITION_NOT_MET,
+                        noun.name() + " '" + id + "' does not meet the condition " + Json.text(where));
+    }
+
+    private static Decision sequence(
+            NounModel noun, String id, EntityState state, List<EntityCommand> commands, Asked asked) {
+        var reached = state;
+        var events = new ArrayList<Decision>();
+        for (var command : commands) {
+            var decision = unchecked(noun, id, reached, command, asked);
+            if (decision instanceof Decision.Refused) {
+                return decision;
+            }
+            if (decision instanceof Decision.Happens(var _, var after)) {
+                events.add(decision);
+                // A condition on the version or a time means the stored one, wherever it stands.
+                reached = new EntityState(
+                        state.version(),
+                        state.createdAt(),
+                        state.updatedAt(),
+                        after.deleted(),
+                        after.state(),
+                        state.hash());
+            }
+        }
+        return events.size() == 1
+                ? events.getFirst()
+                : leave(noun, id, state, reached.exists() ? reached.state() : null, asked);
+    }
+
+    /** Decides the event that leaves an entity with these fields, or deleted if there are none. It validates nothing. */
+    static Decision leave(NounModel noun, String id, EntityState state, @Nullable ObjectNode wanted, Asked asked) {
+        return unchecked(noun, id, state, wanted == null ? new Delete() : new Put(wanted), asked);
     }
 
     private static Decision otherVersion(NounModel noun, String id, EntityState state, long version) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import kontor.sdk.words.Change;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A step's command to an entity. */
 public sealed interface EntityCommand {
@@ -36,6 +38,24 @@ public sealed interface EntityCommand {
     /** A command whose event causes no message for rules, waiting runs or subscribers. */
     record WithoutRules(EntityCommand command) implements EntityCommand {}
 
+    /** Changes nothing, and is refused unless the entity exists and meets a condition, which is in the JSON form of a filter. */
+    @ApiStatus.Internal
+    record Require(JsonNode where) implements EntityCommand {}
+
+    /** Commands that see each other's changes, and become one event. All are refused if one is. */
+    @ApiStatus.Internal
+    record Sequence(List<EntityCommand> commands) implements EntityCommand {}
+
+    /**
+     * Validates a command and reserves the entity for it, instead of writing it.
+     *
+     * @param coordinator the shard that decides the transaction
+     * @param waits whether it waits while another transaction has reserved the entity
+     */
+    @ApiStatus.Internal
+    record Prepare(EntityCommand command, String transaction, int coordinator, boolean waits)
+            implements EntityCommand {}
+
     /**
      * A change of one field.
      *
@@ -44,12 +64,12 @@ public sealed interface EntityCommand {
      * @param value the operand, as JSON
      */
     record FieldChange(String field, Change.Kind kind, JsonNode value) {
-        /** Returns the changes in their JSON. */
+        /** Returns the changes in their JSON. A step records their kinds in lower case. */
         public static List<FieldChange> in(JsonNode changes) {
             var result = new ArrayList<FieldChange>();
             changes.forEach(change -> result.add(new FieldChange(
                     change.get("field").asText(),
-                    Change.Kind.valueOf(change.get("kind").asText()),
+                    Change.Kind.valueOf(change.get("kind").asText().toUpperCase(Locale.ROOT)),
                     change.get("value"))));
             return result;
         }

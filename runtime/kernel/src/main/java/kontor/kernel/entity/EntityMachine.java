@@ -3,13 +3,21 @@ package kontor.kernel.entity;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import kontor.kernel.entity.EntityCommand.Prepare;
 import kontor.kernel.entity.EntityInput.Holds;
 import kontor.kernel.entity.EntityInput.Step;
 import kontor.kernel.entity.UniqueValues.Value;
+import kontor.kernel.flow.TransactionRow.PlannedChange;
+import kontor.kernel.flow.TransactionRow.Reservation;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
@@ -23,10 +31,15 @@ import org.jspecify.annotations.Nullable;
  * step, claiming {@linkplain UniqueValues unique values}, writing. Single-threaded, without clock or I/O: the actor and
  * the simulator are its two hosts. Its state changes when a write has its place in the shard's log; answers to other
  * shards and calls of the store wait until the log is durable.
+ *
+ * <p>A step of a transaction reserves the entity instead of writing. Other steps then wait until the shard reports the transaction's end.
  */
 public final class EntityMachine {
     /** How often a value is claimed again after another entity has released it, before the write is refused. */
     private static final int CLAIM_ATTEMPTS = 10;
+
+    /** The caller of work that nobody waits for. */
+    private static final Object NOBODY = new Object();
 
     private final NounModel noun;
     private final String id;
@@ -37,6 +50,15 @@ public final class EntityMachine {
     private final Deque<Step> steps = new ArrayDeque<>(1);
 
     private final Deque<Holds> questions = new ArrayDeque<>(0);
+    /** When each step of a transaction arrived. */
+    private final Map<Step, Instant> arrivals = new IdentityHashMap<>(0);
+
+    private @Nullable Reservation reservation;
+
+    /** Whether the reservation was made before this machine, and so perhaps by another release. */
+    private boolean isInherited;
+
+    private EntityInput.@Nullable Commit commit;
     private EntityState state;
     private Phase phase = new Phase.Ready();
     private int releases;
@@ -73,6 +95,21 @@ public final class EntityMachine {
          */
         void giveUp(Store.Claim claim);
 
+        /** Returns the reservation that the entity has in its shard, or null. */
+        default @Nullable Reservation reservation() {
+            return null;
+        }
+
+        /** Appends a reservation to the log. */
+        default void reserve(Reservation reservation) {
+            throw new UnsupportedOperationException(getClass().getName() + " takes no part in transactions");
+        }
+
+        /** Tells the shard, behind the messages that it caused, that the change of a reservation has its place in the log. */
+        default void applied(Reservation reservation) {
+            throw new UnsupportedOperationException(getClass().getName() + " takes no part in transactions");
+        }
+
         /** Takes the entity out of memory. */
         void stop();
     }
@@ -89,6 +126,9 @@ public final class EntityMachine {
         record Releasing(@Nullable Stored next) implements Phase {}
 
         record Writing(Stored stored) implements Phase {}
+
+        /** The change of a reservation is being written. */
+        record Applying(Stored stored, Reservation reservation) implements Phase {}
 
         record Leaving() implements Phase {}
     }
@@ -107,16 +147,21 @@ public final class EntityMachine {
         this.writes = writes;
         this.host = host;
         this.attempts = attempts;
+        this.reservation = host.reservation();
+        this.isInherited = reservation != null;
     }
 
     /** Handles an input. */
     public void handle(EntityInput input, Instant now) {
         switch (input) {
             case Step step ->
-                steps.add(
+                add(
                         step.request().noun().equals(noun)
                                 ? step
-                                : new Step(step.request().to(noun), step.caller()));
+                                : new Step(step.request().to(noun), step.caller()),
+                        now);
+            case EntityInput.Commit decided when isReservedFor(decided.transaction()) -> commit = decided;
+            case EntityInput.Unreserve(var transaction) when isReservedFor(transaction) -> unreserve();
             case Holds question -> questions.add(question);
             case EntityInput.Stop _ -> stopping = true;
             case EntityInput.Released(var caller, var answer) -> released(caller, answer);
@@ -132,7 +177,10 @@ public final class EntityMachine {
             when phase instanceof Phase.Claiming claiming -> claimed(claiming, owner);
             case EntityInput.OwnerAnswered answer
             when phase instanceof Phase.Claiming claiming -> ownerAnswered(claiming, answer);
+            case EntityInput.OwnerReserved answer
+            when phase instanceof Phase.Claiming claiming -> ownerReserved(claiming, answer);
             case EntityInput.Written _ when phase instanceof Phase.Writing(var stored) -> written(stored);
+            case EntityInput.Written _ when phase instanceof Phase.Applying applying -> applied(applying);
             case EntityInput.Failed(var detail) when !(phase instanceof Phase.Leaving) -> finish(unavailable(detail));
             default -> {
                 // A result for a machine that was aborted.
@@ -147,21 +195,28 @@ public final class EntityMachine {
             return;
         }
         // Also while claiming: two entities may be asking each other.
-        while (!questions.isEmpty() && !(phase instanceof Phase.LookingUp || phase instanceof Phase.Writing)) {
+        while (!questions.isEmpty()
+                && !(phase instanceof Phase.LookingUp
+                        || phase instanceof Phase.Writing
+                        || phase instanceof Phase.Applying)) {
             answer(questions.remove());
         }
-        while (phase instanceof Phase.Ready && !steps.isEmpty()) {
+        if (phase instanceof Phase.Ready && reservation != null && commit != null) {
+            apply(reservation, commit, now);
+        }
+        while (phase instanceof Phase.Ready && reservation == null && !steps.isEmpty()) {
             begin(steps.element().request(), now);
         }
-        if (stopping && isIdle()) {
-            phase = new Phase.Leaving();
+        if (stopping && phase instanceof Phase.Ready) {
+            // Steps cannot wait here for a transaction, because its end is reported only to the next actor.
+            abort("it is leaving memory");
             host.stop();
         }
     }
 
     /** Whether no caller waits for the entity. */
     public boolean isIdle() {
-        return phase instanceof Phase.Ready;
+        return phase instanceof Phase.Ready && steps.isEmpty();
     }
 
     /** Ends the machine: all its callers are told to retry. */
@@ -171,6 +226,7 @@ public final class EntityMachine {
         questions.forEach(question -> host.answer(question.caller(), unavailable(reason)));
         steps.clear();
         questions.clear();
+        arrivals.clear();
     }
 
     private static Object replyTo(Object caller) {
@@ -179,7 +235,9 @@ public final class EntityMachine {
 
     // A refusal waits, too: it may depend on a write that is not durable.
     private void reply(Object caller, Object answer) {
-        if (caller instanceof Incarnation.Insider || answer instanceof EntityAnswer.Unavailable) {
+        if (caller instanceof Incarnation.Insider
+                || answer instanceof EntityAnswer.Unavailable
+                || answer instanceof EntityAnswer.Contended) {
             host.answer(replyTo(caller), answer);
         } else {
             host.durable()
@@ -194,8 +252,31 @@ public final class EntityMachine {
 
     // --- steps
 
+    private void add(Step step, Instant now) {
+        if (reservation != null && isImpatient(step)) {
+            reply(step.caller(), new EntityAnswer.Contended(reservation.transaction()));
+            return;
+        }
+        if (step.request().command() instanceof Prepare) {
+            arrivals.put(step, now);
+        }
+        steps.add(step);
+    }
+
+    private Step takeStep() {
+        var step = steps.remove();
+        arrivals.remove(step);
+        return step;
+    }
+
+    /** Returns the step under way if it belongs to a transaction. */
+    private @Nullable Prepare preparing() {
+        return steps.element().request().command() instanceof Prepare prepare ? prepare : null;
+    }
+
     private void begin(EntityRequest request, Instant now) {
-        if (attempts.mustLook(state, request.key(), request.first(), request.since())) {
+        // A transaction that is tried again has had no effect.
+        if (preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {
             phase = new Phase.LookingUp();
             var current = state;
             call(store -> EarlierEffect.find(store, request, current)
@@ -213,6 +294,8 @@ public final class EntityMachine {
 
     private void decide(Instant now) {
         switch (writes.plan(state, steps.element().request(), now)) {
+            case EntityWrites.Plan.Answer(EntityAnswer.Done same)
+            when preparing() != null -> reserve(null, new EntityAnswer.Prepared(same, false));
             case EntityWrites.Plan.Answer(var answer) -> finish(answer);
             case EntityWrites.Plan.Change(var stored) ->
                 claim(new Phase.Claiming(stored, UniqueValues.gained(noun, state, stored.after()), 0, 0));
@@ -225,6 +308,11 @@ public final class EntityMachine {
             phase = new Phase.Releasing(next);
         } else if (next == null) {
             phase = new Phase.Ready();
+        } else if (preparing() != null) {
+            var request = steps.element().request();
+            reserve(
+                    Reservations.plan(next, request.depth(), request.since()),
+                    new EntityAnswer.Prepared((EntityAnswer.Done) EntityWrites.done(next.after()), true));
         } else {
             phase = new Phase.Writing(next);
             host.write(next);
@@ -233,17 +321,95 @@ public final class EntityMachine {
 
     private void written(Stored stored) {
         var event = stored.event();
-        state = stored.after();
         attempts.applied(event.key(), steps.element().request().first(), event.time());
-        host.publish(stored);
-        UniqueValues.givenUp(noun, stored.before(), state)
-                .forEach(value -> host.durable().thenRun(() -> host.giveUp(claimOf(value, event.version()))));
+        become(stored);
         finish(EntityWrites.done(state));
     }
 
+    private void become(Stored stored) {
+        state = stored.after();
+        host.publish(stored);
+        UniqueValues.givenUp(noun, stored.before(), state)
+                .forEach(value -> host.durable()
+                        .thenRun(() -> host.giveUp(claimOf(value, stored.event().version()))));
+    }
+
     private void finish(EntityAnswer answer) {
-        reply(steps.remove().caller(), answer);
+        reply(takeStep().caller(), answer);
         afterReleases(null);
+    }
+
+    // --- transactions
+
+    private boolean isReservedFor(String transaction) {
+        return reservation != null && reservation.transaction().equals(transaction);
+    }
+
+    /** Whether a step must not wait for a reservation, because its transaction may hold later entities. */
+    private static boolean isImpatient(Step step) {
+        return step.request().command() instanceof Prepare prepare && !prepare.waits();
+    }
+
+    private void reserve(@Nullable PlannedChange change, EntityAnswer answer) {
+        var step = steps.element();
+        var prepare = Objects.requireNonNull(preparing());
+        var made = new Reservation(
+                prepare.transaction(),
+                prepare.coordinator(),
+                new EntityVersion(noun.firstName(), id, state.version()),
+                step.request().cause(),
+                change,
+                Objects.requireNonNull(arrivals.get(step)));
+        reservation = made;
+        isInherited = false;
+        host.reserve(made);
+        finish(answer);
+        for (var waiting = steps.iterator(); waiting.hasNext(); ) {
+            var next = waiting.next();
+            if (isImpatient(next)) {
+                waiting.remove();
+                arrivals.remove(next);
+                reply(next.caller(), new EntityAnswer.Contended(made.transaction()));
+            }
+        }
+    }
+
+    private void apply(Reservation reserved, EntityInput.Commit decided, Instant now) {
+        if (isInherited) {
+            isInherited = false;
+            var gained = Reservations.gained(noun, state, reserved);
+            if (!gained.isEmpty()) {
+                // A release may have made a field unique since the reservation. It is too late to refuse the change.
+                settleClaims(gained, Store::claim, NOBODY, true);
+                afterReleases(null);
+                return;
+            }
+        }
+        commit = null;
+        var stored = writes.commit(noun, state, reserved, decided.next(), now);
+        if (stored == null) {
+            host.applied(reserved);
+        } else {
+            phase = new Phase.Applying(stored, reserved);
+            host.write(stored);
+        }
+    }
+
+    private void applied(Phase.Applying applying) {
+        become(applying.stored());
+        host.applied(applying.reservation());
+        afterReleases(null);
+    }
+
+    // The claims of a committed change are the entity's own by now.
+    private void unreserve() {
+        var unused = Reservations.gained(noun, state, Objects.requireNonNull(reservation));
+        reservation = null;
+        commit = null;
+        if (!unused.isEmpty()) {
+            release(unused, NOBODY, false);
+            afterReleases(null);
+        }
     }
 
     // --- unique values
@@ -275,11 +441,26 @@ public final class EntityMachine {
             claim(new Phase.Claiming(claiming.stored(), claiming.values(), claiming.index(), claiming.attempt() + 1));
             return;
         }
+        stopClaiming(claiming, taken(claiming, answer.owner()));
+    }
+
+    // Waiting here for the other transaction could deadlock, so the caller asks again.
+    private void ownerReserved(Phase.Claiming claiming, EntityInput.OwnerReserved answer) {
+        var prepare = preparing();
+        var isOwn = prepare != null && prepare.transaction().equals(answer.transaction());
+        stopClaiming(
+                claiming, isOwn ? taken(claiming, answer.owner()) : new EntityAnswer.Contended(answer.transaction()));
+    }
+
+    private EntityAnswer taken(Phase.Claiming claiming, String owner) {
         var value = claiming.values().get(claiming.index());
         var personal = writes.model().personal().ofNoun(noun.name());
-        var taken =
-                UniqueValues.taken(noun, id, value, answer.owner(), personal != null && personal.covers(value.field()));
-        release(claiming.values().subList(0, claiming.index()), steps.remove().caller(), EntityWrites.refused(taken));
+        return EntityWrites.refused(
+                UniqueValues.taken(noun, id, value, owner, personal != null && personal.covers(value.field())));
+    }
+
+    private void stopClaiming(Phase.Claiming claiming, EntityAnswer answer) {
+        release(claiming.values().subList(0, claiming.index()), takeStep().caller(), answer);
         afterReleases(null);
     }
 
@@ -289,8 +470,17 @@ public final class EntityMachine {
             case Phase.Releasing releasing -> releasing.next();
             default -> null;
         };
-        if (holds(state, question) || (next != null && holds(next.after(), question))) {
+        if (holds(state, question)) {
             reply(question.caller(), true);
+            return;
+        }
+        if (next != null && holds(next.after(), question)) {
+            var prepare = preparing();
+            reply(question.caller(), prepare == null ? true : new EntityAnswer.Contended(prepare.transaction()));
+            return;
+        }
+        if (reservation != null && Reservations.gained(noun, state, reservation).contains(valueOf(question))) {
+            reply(question.caller(), new EntityAnswer.Contended(reservation.transaction()));
             return;
         }
         // The claim was left over by a crash.
@@ -301,19 +491,31 @@ public final class EntityMachine {
     }
 
     private boolean holds(EntityState entity, Holds question) {
-        var value = question.value();
-        return UniqueValues.held(noun, entity)
-                .contains(new Value(Translation.path(noun.shape(), value.field()), value.text()));
+        return UniqueValues.held(noun, entity).contains(valueOf(question));
+    }
+
+    private Value valueOf(Holds question) {
+        return new Value(
+                Translation.path(noun.shape(), question.value().field()),
+                question.value().text());
     }
 
     private void release(List<Value> values, Object caller, Object answer) {
+        settleClaims(values, Store::release, caller, answer);
+    }
+
+    private void settleClaims(
+            List<Value> values,
+            BiFunction<Store, Store.Claim, CompletionStage<?>> operation,
+            Object caller,
+            Object answer) {
         releases++;
         var claims = values.stream()
                 .map(value -> claimOf(value, state.version() + 1))
                 .toList();
         host.call(store -> host.durable()
                 .thenCompose(_ -> CompletableFuture.allOf(claims.stream()
-                        .map(claim -> store.release(claim).toCompletableFuture())
+                        .map(claim -> operation.apply(store, claim).toCompletableFuture())
                         .toArray(CompletableFuture[]::new)))
                 .handle((_, failure) -> new EntityInput.Released(
                         caller, failure == null ? answer : unavailable(String.valueOf(failure.getCause())))));
@@ -321,7 +523,9 @@ public final class EntityMachine {
 
     private void released(Object caller, Object answer) {
         releases--;
-        reply(caller, answer);
+        if (!NOBODY.equals(caller)) {
+            reply(caller, answer);
+        }
         if (phase instanceof Phase.Releasing(var next)) {
             afterReleases(next);
         }

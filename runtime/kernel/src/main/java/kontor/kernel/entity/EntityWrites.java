@@ -3,13 +3,17 @@ package kontor.kernel.entity;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.Limits;
+import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a step on an entity into a write, or into an answer if nothing is to be written.
@@ -47,6 +51,30 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
             case Decision.Unchanged(var same, var version) -> new Plan.Answer(new EntityAnswer.Done(same, version));
             case Decision.Refused refused -> new Plan.Answer(refused(refused));
         };
+    }
+
+    /** Returns the write of a reserved change, which cannot be refused; null if it has been written, or changes nothing any more. */
+    @Nullable
+    Stored commit(
+            NounModel noun,
+            EntityState state,
+            TransactionRow.Reservation reservation,
+            EntityVersion next,
+            Instant now) {
+        var change = reservation.change();
+        // Nothing else writes a reserved entity, so a later version is this change.
+        if (change == null || state.version() != reservation.entity().version()) {
+            return null;
+        }
+        var id = reservation.entity().id();
+        var asked = Reservations.asked(reservation, next, now.isBefore(change.since()) ? change.since() : now);
+        if (!(Entities.leave(noun, id, state, Reservations.stateAfter(noun, state, change), asked)
+                instanceof Decision.Happens(var event, var after))) {
+            return null;
+        }
+        clock.observe(asked.now());
+        var caused = Triggers.caused(model, noun, id, state, event, after, change.depth());
+        return new Stored(noun.name(), id, shard, epoch, event, state, after, stamped(caused, now));
     }
 
     private List<Stored.Caused> stamped(List<Stored.Caused> caused, Instant now) {

@@ -108,6 +108,9 @@ public final class Triggers {
             int depth) {
         var key = event.key();
         var cause = event.cause() == null ? Cause.ofStep(key.run(), key.step()) : event.cause();
+        if (cause.transaction() != null) {
+            cause = cause.partOf(null);
+        }
         var message = Message.of(
                 messageId(model, type, noun, id, event.version()),
                 Message.DB,

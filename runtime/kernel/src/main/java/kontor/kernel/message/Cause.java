@@ -3,6 +3,7 @@ package kontor.kernel.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collection;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param tracestate the state of other tracing systems, which is propagated with that trace
  * @param persons the {@linkplain kontor.kernel.personal.Persons persons} whose values the run has copied into the
  *     message or change
+ * @param transaction the transaction that a change was part of, if there was one
  */
 public record Cause(
         @Nullable String event,
@@ -28,13 +30,28 @@ public record Cause(
         @Nullable String by,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String traceparent,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tracestate,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> persons) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> persons,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TransactionLink transaction) {
     /** A cause of which nothing is known. */
     public static final Cause UNKNOWN = ofCaller(null);
 
     public Cause {
         // The JSON omits an empty list.
         persons = persons == null ? List.of() : persons;
+    }
+
+    /** A cause of something outside a transaction. */
+    public Cause(
+            @Nullable String event,
+            @Nullable String type,
+            @Nullable String run,
+            @Nullable String rule,
+            @Nullable Integer step,
+            @Nullable String by,
+            @Nullable String traceparent,
+            @Nullable String tracestate,
+            List<String> persons) {
+        this(event, type, run, rule, step, by, traceparent, tracestate, persons, null);
     }
 
     /** A cause of something without personal data. */
@@ -90,21 +107,27 @@ public record Cause(
 
     /** Returns a copy with another {@code traceparent} and no {@code tracestate}. */
     public Cause within(@Nullable String other) {
-        return new Cause(event, type, run, rule, step, by, other, null, persons);
+        return new Cause(event, type, run, rule, step, by, other, null, persons, transaction);
     }
 
     /** Returns a copy with the {@code traceparent} and {@code tracestate} of a trace context. */
     public Cause at(TraceContext place) {
-        return new Cause(event, type, run, rule, step, by, place.traceparent(), place.state(), persons);
+        return new Cause(event, type, run, rule, step, by, place.traceparent(), place.state(), persons, transaction);
     }
 
     /** Returns a copy that names another caller. */
     public Cause madeBy(String other) {
-        return new Cause(event, type, run, rule, step, other, traceparent, tracestate, persons);
+        return new Cause(event, type, run, rule, step, other, traceparent, tracestate, persons, transaction);
     }
 
     /** Returns a copy for a message or change that contains values of these persons. */
     public Cause about(Collection<String> others) {
-        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, List.copyOf(others));
+        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, List.copyOf(others), transaction);
+    }
+
+    /** Returns a copy for a change in a transaction, or with null for anything else. */
+    @ApiStatus.Internal
+    public Cause partOf(@Nullable TransactionLink link) {
+        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, persons, link);
     }
 }

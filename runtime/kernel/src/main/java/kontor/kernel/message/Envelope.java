@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.flow.GateSignal;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** An item that travels from shard to shard through outboxes, exactly once and in order. */
@@ -28,6 +29,10 @@ public sealed interface Envelope {
 
     /** A signal from a run to a gate of its flow control, or back. */
     record Flow(GateSignal signal) implements Envelope {}
+
+    /** A signal between the shards of a transaction. */
+    @ApiStatus.Internal
+    record Transaction(TransactionSignal signal) implements Envelope {}
 
     /**
      * All runs of one page of an {@code each} have ended. {@code failures} names some of those that did not complete.

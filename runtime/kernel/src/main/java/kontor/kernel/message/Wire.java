@@ -43,6 +43,7 @@ public final class Wire {
                 new NamedType(Envelope.Sent.class, "sent"),
                 new NamedType(Envelope.Reply.class, "reply"),
                 new NamedType(Envelope.Flow.class, "flow"),
+                new NamedType(Envelope.Transaction.class, "transaction"),
                 new NamedType(Envelope.PageDone.class, "page-done"),
                 new NamedType(Envelope.PageCancelled.class, "page-cancelled"));
         return mapper;

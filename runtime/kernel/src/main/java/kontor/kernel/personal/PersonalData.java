@@ -16,6 +16,7 @@ import kontor.kernel.model.Lexicon;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Layout.Replacement;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The personal data that a model declares: its locations in entities and messages, and its owners. */
@@ -170,14 +171,27 @@ public final class PersonalData {
         return layout == null || holdsCopies(noun) ? Set.of() : layout.persons(values(layout, id, command));
     }
 
-    private static JsonNode values(Layout layout, String id, EntityCommand command) {
+    /** Returns the persons that a command makes an entity belong to, as far as it names them. */
+    @ApiStatus.Internal
+    public List<String> ownersWritten(NounModel noun, String id, EntityCommand command) {
+        var layout = ofNoun(noun.name());
+        return layout == null || holdsCopies(noun) ? List.of() : layout.linked(values(layout, id, command));
+    }
+
+    static JsonNode values(Layout layout, String id, EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create(var state) -> state;
             case EntityCommand.Put(var state) -> state;
             case EntityCommand.Update(var changes, var _) -> layout.fields(id, changes);
             case EntityCommand.IfVersion(var then, var _) -> values(layout, id, then);
             case EntityCommand.WithoutRules(var then) -> values(layout, id, then);
-            case EntityCommand.Delete _ -> Json.object();
+            case EntityCommand.Prepare prepare -> values(layout, id, prepare.command());
+            case EntityCommand.Sequence(var commands) -> {
+                var all = Json.object();
+                commands.forEach(one -> all.setAll((ObjectNode) values(layout, id, one)));
+                yield all;
+            }
+            case EntityCommand.Delete _, EntityCommand.Require _ -> Json.object();
         };
     }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The names under which data is assigned to a person. They are stored, so their forms never change.
@@ -26,6 +27,12 @@ public final class Persons {
 
     static String of(String noun, String id) {
         return Ids.hash("person", noun, id);
+    }
+
+    /** Returns the name that stands for the persons to whom an entity belongs. */
+    @ApiStatus.Internal
+    public static String reference(NounModel noun, String id) {
+        return reference(noun.firstName(), id);
     }
 
     static String reference(String noun, String id) {

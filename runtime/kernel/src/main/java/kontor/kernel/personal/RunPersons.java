@@ -16,12 +16,15 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.Names;
+import kontor.kernel.entity.CommittedEntity;
+import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +84,9 @@ public final class RunPersons {
         if (layout != null && kind.request() == StepKind.Request.ENTITY) {
             layout.forEach(step.request(), null, this::identified);
         }
+        if (kind.request() == StepKind.Request.TRANSACTION) {
+            TransactionPart.in(step.request()).forEach(this::seePart);
+        }
         if (kind == StepKind.CALL
                 && step.target().equals(Names.AGENT_TURN)
                 && step.request().has("persons")) {
@@ -96,12 +102,21 @@ public final class RunPersons {
         // With its null, the compiler checks that this switch names every answer.
         switch (kind.answer()) {
             case ENTITIES, SCORED_ENTITIES -> seeEntities(layout, entities(step, value));
+            case TRANSACTION ->
+                CommittedEntity.in(value).forEach(one -> seeEntities(data.ofNoun(one.noun()), List.of(one.state())));
             case PAYLOADS -> seePayloads(step.target(), value);
             case REPLY -> seeAnswer(step.target(), value);
             case BRANCH -> seeQuotations(value);
             case MESSAGE -> seeMatch(step.target(), value);
             case OWN, VALUE -> {}
             case null -> {}
+        }
+    }
+
+    private void seePart(TransactionPart part) {
+        var layout = data.ofNoun(part.noun());
+        if (layout != null) {
+            layout.forEach(PersonalData.values(layout, part.id(), part.command()), null, this::identified);
         }
     }
 
@@ -189,13 +204,21 @@ public final class RunPersons {
     public boolean returnsEntities(StepRecord step) {
         return switch (StepKind.of(step).answer()) {
             case ENTITIES, SCORED_ENTITIES -> true;
-            case OWN, PAYLOADS, REPLY, BRANCH, MESSAGE, VALUE -> false;
+            case OWN, PAYLOADS, REPLY, BRANCH, MESSAGE, VALUE, TRANSACTION -> false;
         };
     }
 
     /** Returns the layout of the entities that a step returns, or null if it returns none with personal data. */
     public @Nullable Layout layoutOfEntities(StepRecord step) {
         return returnsEntities(step) ? data.ofNoun(step.target().split("/", 2)[0]) : null;
+    }
+
+    /** Returns the layout of one of the entities that a step returns, or null if it has no personal data. */
+    @ApiStatus.Internal
+    public @Nullable Layout layoutOf(StepRecord step, JsonNode element) {
+        return StepKind.TRANSACTION.is(step)
+                ? data.ofNoun(CommittedEntity.of(element).noun())
+                : layoutOfEntities(step);
     }
 
     private static List<JsonNode> entities(StepRecord step, JsonNode outcome) {
@@ -206,7 +229,10 @@ public final class RunPersons {
 
     /** The entity in one element of a step's list. */
     public static JsonNode entity(StepRecord step, JsonNode element) {
-        return StepKind.of(step).answer() == StepKind.Answer.SCORED_ENTITIES ? element.path("state") : element;
+        var answer = StepKind.of(step).answer();
+        return answer == StepKind.Answer.SCORED_ENTITIES || answer == StepKind.Answer.TRANSACTION
+                ? element.path("state")
+                : element;
     }
 
     private void declared(String person, JsonNode value) {

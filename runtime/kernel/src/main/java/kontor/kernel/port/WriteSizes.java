@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.Notice;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -56,8 +59,7 @@ public final class WriteSizes {
                     case ShardEvent.Stepped(var _, var steps) -> sum(steps, WriteSizes::step);
                     case ShardEvent.Answered(var _, int _, var outcome, var _) -> outcome(outcome);
                     case ShardEvent.Moved(var run) -> run(run);
-                    case ShardEvent.FlowMoved(var _, var row) ->
-                        row instanceof Notice notice ? EVENT + notice.signal().bytes() : row == null ? 0 : FLOW_ROW;
+                    case ShardEvent.FlowMoved(var _, var row) -> flowRow(row);
                     case ShardEvent.EachMoved(var _, int _, var state) -> state == null ? 0 : Sizes.of(state.where());
                     case ShardEvent.Awaiting wait -> waitFor(wait.equals());
                     case ShardEvent.WaitFiled filed -> filed.bytes();
@@ -73,6 +75,28 @@ public final class WriteSizes {
                 };
     }
 
+    private static long flowRow(@Nullable FlowRow row) {
+        return switch (row) {
+            case null -> 0;
+            case Notice notice -> EVENT + notice.signal().bytes();
+            case TransactionRow.Reservation one ->
+                FLOW_ROW + (one.change() == null ? 0 : Sizes.of(one.change().state()));
+            case TransactionRow.Committing(var signal) -> signal(signal);
+            default -> FLOW_ROW;
+        };
+    }
+
+    private static long signal(TransactionSignal signal) {
+        var links =
+                signal instanceof TransactionSignal.Commit commit ? commit.links() : List.<TransactionSignal.Link>of();
+        return STEP
+                + sum(
+                        links,
+                        link -> STEP
+                                + Sizes.ofText(link.event().id())
+                                + Sizes.ofText(link.next().id()));
+    }
+
     /** The bytes of an envelope. */
     public static long envelope(Envelope envelope) {
         return switch (envelope) {
@@ -82,6 +106,7 @@ public final class WriteSizes {
             case Envelope.PageDone done ->
                 EVENT + (done.branch() == null ? 0 : outcome(done.branch().outcome()));
             case Envelope.PageCancelled _ -> EVENT;
+            case Envelope.Transaction(var signal) -> signal(signal);
         };
     }
 

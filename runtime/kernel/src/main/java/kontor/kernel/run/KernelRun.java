@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityCommand;
@@ -45,9 +46,11 @@ import kontor.kernel.run.step.OwnSteps;
 import kontor.kernel.run.step.QuerySteps;
 import kontor.kernel.run.step.Roster;
 import kontor.kernel.run.step.SqlSteps;
+import kontor.kernel.run.step.TransactionSteps;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Allowance;
+import kontor.sdk.Db;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
@@ -69,6 +72,7 @@ import kontor.sdk.spi.FileAccess;
 import kontor.sdk.spi.Run;
 import kontor.sdk.spi.SqlStep;
 import kontor.sdk.spi.StepPolicy;
+import kontor.sdk.spi.TransactionWrites;
 import kontor.sdk.words.Action;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Branching;
@@ -383,6 +387,17 @@ public final class KernelRun implements Run {
     @Override
     public <E> E update(Noun<E> noun, String id, List<Change<E>> changes) {
         return entity(entities.update(noun(noun.name()), id, changes, false), noun);
+    }
+
+    @Override
+    public <E> Optional<E> tryUpdate(Noun<E> noun, String id, Where<E> where, List<Change<E>> changes) {
+        var updated = entities.tryUpdate(noun(noun.name()), id, where, changes);
+        return updated.isNull() ? Optional.empty() : Optional.of(entity(updated, noun));
+    }
+
+    @Override
+    public Db.Committed atomically(Consumer<TransactionWrites> body) {
+        return new TransactionSteps(ticket, host, steps, entities).atomically(body);
     }
 
     @Override

@@ -22,6 +22,7 @@ import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +98,33 @@ public interface RunHost {
 
     /** Sends a request to an entity. On the way to another shard and back, each log is made durable first. */
     EntityAnswer entity(EntityRequest request);
+
+    /**
+     * Sends the requests of a transaction to their entities together, and returns the answers in the same order. A reservation
+     * is no effect, so they do not wait for the run's log.
+     */
+    @ApiStatus.Internal
+    default List<EntityAnswer> prepare(List<EntityRequest> requests) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
+    }
+
+    /** Records progress together with a move of a transaction. After a commit it returns when all shards have applied it. */
+    @ApiStatus.Internal
+    default void transact(Progress progress, TransactionMove move) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
+    }
+
+    /** Returns a number that this run has not had in any attempt, not even in one that left no record. */
+    @ApiStatus.Internal
+    default long nonce() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
+    }
+
+    /** Whether the cluster has a node of a version that knows neither transactions nor conditional writes. */
+    @ApiStatus.Internal
+    default boolean hasOlderNode() {
+        return false;
+    }
 
     /** Waits for a stage of the store. */
     <T> T await(CompletionStage<T> stage);
@@ -264,6 +292,14 @@ public interface RunHost {
                 this(code.id(), detail, problems);
             }
         }
+
+        /** The entity is reserved for the transaction, whose commit leaves it as {@code after} says. */
+        @ApiStatus.Internal
+        record Prepared(Done after, boolean changes) implements EntityAnswer {}
+
+        /** Another transaction has reserved the entity, or a unique value that it wants. Nothing has happened, and the step may ask again. */
+        @ApiStatus.Internal
+        record Contended(String transaction) implements EntityAnswer {}
 
         /** The entity could not finish the step, which may have taken effect. The host ends the attempt, and the run is retried. */
         record Unavailable(String detail) implements EntityAnswer {}

@@ -18,6 +18,9 @@ public enum StepKind {
     UPSERT("upsert", Request.ENTITY, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
     UPDATE("update", Request.CHANGES, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
     DELETE("delete", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    TRY_UPDATE("tryUpdate", Request.CONDITIONAL_CHANGES, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    /** It may concern entities of any noun, so the target names none. */
+    TRANSACTION("atomically", Request.TRANSACTION, Answer.TRANSACTION, Repeated.IF_REFUSED, Shown.AS_TARGET),
     /** A write over HTTP. */
     WRITE("write", Request.VALUE, Answer.ENTITIES, Repeated.NEVER, Shown.AS_TARGET),
     /** Its answer lists what is pending, and must outlive the key of the person. */
@@ -99,7 +102,11 @@ public enum StepKind {
         /** Conditions on messages. */
         WAITS,
         /** Anything else. It may be derived from any person that the run has seen. */
-        VALUE
+        VALUE,
+        /** A condition as {@code where}, and a list of {@code changes}. */
+        CONDITIONAL_CHANGES,
+        /** A list of {@link kontor.kernel.entity.TransactionPart}. */
+        TRANSACTION
     }
 
     /** The content of a step's answer. */
@@ -119,7 +126,9 @@ public enum StepKind {
         /** A message that the run has waited for. */
         MESSAGE,
         /** Anything else. It may be derived from any person that the run has seen. */
-        VALUE
+        VALUE,
+        /** A list of {@link kontor.kernel.entity.CommittedEntity}. */
+        TRANSACTION
     }
 
     /** Whether a manual retry repeats the step, provided that no effect has followed it. */
@@ -175,6 +184,12 @@ public enum StepKind {
     /** Whether the step works outside the node, at least once and under an idempotency key. */
     public boolean callsOutside() {
         return this == CALL || isOwnCode();
+    }
+
+    /** Whether the step may have changed an entity although it is not recorded. A transaction commits together with its record. */
+    @ApiStatus.Internal
+    public boolean writesBeforeItsRecord() {
+        return repeated == Repeated.IF_REFUSED && !callsOutside() && this != TRANSACTION;
     }
 
     /** Whether the step may change something beyond its own run. */

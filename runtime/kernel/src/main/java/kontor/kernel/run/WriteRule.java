@@ -59,8 +59,8 @@ public final class WriteRule {
                 yield state == null ? done : done.<ObjectNode>set("state", state);
             }
             case EntityAnswer.Refused refused -> problem(refused);
-            case EntityAnswer.Unavailable answer ->
-                throw new IllegalStateException("the host ends the attempt: " + answer);
+            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Prepared _ ->
+                throw new IllegalStateException("a write ends only when it is done or refused");
         };
     }
 
@@ -69,8 +69,7 @@ public final class WriteRule {
             case EntityCommand.Update update ->
                 update.changes().stream().anyMatch(change -> change.field().equals($.Task.state.name()));
             case EntityCommand.IfVersion(var then, var _) -> setsState(then);
-            case EntityCommand.Create _, EntityCommand.Put _, EntityCommand.Delete _, EntityCommand.WithoutRules _ ->
-                false;
+            default -> false;
         };
     }
 
@@ -104,7 +103,8 @@ public final class WriteRule {
     private static int status(EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create _, EntityCommand.Put _ -> 201;
-            case EntityCommand.Update _ -> 200;
+            case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Sequence _, EntityCommand.Prepare _ ->
+                200;
             case EntityCommand.Delete _ -> 204;
             case EntityCommand.WithoutRules(var then) -> status(then);
             case EntityCommand.IfVersion(var then, var _) -> status(then);

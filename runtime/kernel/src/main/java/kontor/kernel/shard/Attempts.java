@@ -26,6 +26,7 @@ final class Attempts {
     private final EachSteps each;
     private final Runs runs;
     private final RunCompletion completion;
+    private final Coordinator coordinator;
 
     Attempts(
             ShardContext context,
@@ -35,7 +36,9 @@ final class Attempts {
             Passes passes,
             EachSteps each,
             Runs runs,
-            RunCompletion completion) {
+            RunCompletion completion,
+            Coordinator coordinator) {
+        this.coordinator = coordinator;
         this.context = context;
         this.outbox = outbox;
         this.reads = reads;
@@ -81,6 +84,14 @@ final class Attempts {
         }
     }
 
+    /** The outcome of the step and the decision to commit are in one record. */
+    void transact(ShardCommand.Transact command, Instant now, Out out) {
+        if (current(command.run(), command.token()) != null) {
+            coordinator.handle(command.run(), command.move(), now, out);
+        }
+        record(command.run(), command.token(), command.progress(), now, out);
+    }
+
     void record(String run, long token, Progress progress, Instant now, Out out) {
         var loaded = current(run, token);
         if (loaded == null) {
@@ -95,7 +106,7 @@ final class Attempts {
         if (loaded.run.isCancelling() && !completion.windsDown(loaded.run)) {
             completion.endCancelled(loaded, Moment.of(now), out);
             out.effect(new Effect.Abandon(run, token));
-        } else {
+        } else if (!coordinator.holds(run)) {
             out.effect(new Effect.Recorded(run, token));
         }
     }

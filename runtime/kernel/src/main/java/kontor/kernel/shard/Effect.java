@@ -2,6 +2,8 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.List;
+import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.RunView;
@@ -11,6 +13,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.sdk.KontorException;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,14 @@ public sealed interface Effect {
 
     /** Like {@link Load}, for a run of which the store has every change already. */
     record LoadNow(String run) implements Inside {}
+
+    /** Tell a reserved entity to write its change, with an event that names {@code next}. */
+    @ApiStatus.Internal
+    record Apply(TransactionRow.Reservation reservation, EntityVersion next) implements Inside {}
+
+    /** End a reservation in the {@link Incarnation}, and then tell its entity. */
+    @ApiStatus.Internal
+    record Unreserve(TransactionRow.Reservation reservation) implements Inside {}
 
     /** Answer the caller that submitted messages. */
     record Submitted(Object waiter, List<Result> results) implements Effect {}

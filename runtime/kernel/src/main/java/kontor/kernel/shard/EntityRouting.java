@@ -69,10 +69,22 @@ public record EntityRouting(Host host, EntityRequest request) {
     /** Calls an entity of another shard. The run's own log must be durable. */
     public CompletionStage<EntityAnswer> elsewhere() {
         var direct = DirectCreate.suits(request) ? host.directWrites() : null;
-        if (direct != null) {
-            return DirectCreate.create(direct, request, host.now(), host::writeDirectly, host::ask);
-        }
         var owner = host.owner();
+        var end = direct == null || owner == null
+                ? null
+                : owner.incarnation().newEntities().beginDirectWrite(request);
+        if (direct != null && end != null) {
+            // After a conflict the step asks the actor, which waits for the end.
+            return DirectCreate.create(
+                            direct,
+                            request,
+                            host.now(),
+                            stored -> CompletableFuture.completedStage(stored)
+                                    .thenCompose(host::writeDirectly)
+                                    .whenComplete((_, _) -> end.run()),
+                            host::ask)
+                    .whenComplete((_, _) -> end.run());
+        }
         return owner == null
                 ? host.ask(request)
                 : create(owner)

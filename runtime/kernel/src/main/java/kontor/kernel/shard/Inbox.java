@@ -34,13 +34,21 @@ final class Inbox {
     private final RunWaiters waiters;
     private final OpenPages pages;
     private final Runs runs;
+    private final Participants participants;
     private final int maxRuns;
 
     // The hashes of messages by their identities.
     private final RecentValues recent = new RecentValues();
     private final Set<String> recovered = new HashSet<>();
 
-    Inbox(ShardContext context, RunWaiters waiters, OpenPages pages, Runs runs, int maxRuns) {
+    Inbox(
+            ShardContext context,
+            RunWaiters waiters,
+            OpenPages pages,
+            Runs runs,
+            Participants participants,
+            int maxRuns) {
+        this.participants = participants;
         this.context = context;
         this.waiters = waiters;
         this.pages = pages;
@@ -106,9 +114,19 @@ final class Inbox {
     /** Starts the runs of a message that an entity's write has stored. */
     void dispatch(Message message, Instant now, Out out) {
         // Its entity may report the message again, although recovery has already found it pending.
-        if (recovered.remove(message.identity())) {
-            return;
+        if (!recovered.remove(message.identity()) && !participants.holdsBack(message)) {
+            startRuns(message, now, out);
         }
+    }
+
+    /** Starts the runs of the messages whose transactions have been applied everywhere. */
+    void dispatchReleased(Instant now, Out out) {
+        for (var message = participants.nextReleased(); message != null; message = participants.nextReleased()) {
+            startRuns(message, now, out);
+        }
+    }
+
+    private void startRuns(Message message, Instant now, Out out) {
         var started = started(message, now);
         out.event(new ShardEvent.Dispatched(message.source(), message.id(), started.runs()));
         begin(message, started, now, out);

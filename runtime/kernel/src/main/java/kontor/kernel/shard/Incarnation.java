@@ -9,6 +9,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * One lifetime of a shard in memory, as its entities and runs see it. They append to its log, read each other's writes
@@ -22,6 +23,7 @@ public final class Incarnation {
     private final LogTail tail;
 
     private final NewEntities newEntities;
+    private final ReservedEntities reserved;
 
     /** A run that calls an entity of its own shard. */
     public record Insider(Incarnation incarnation, Object replyTo) {}
@@ -35,7 +37,8 @@ public final class Incarnation {
         this.shards = shards;
         this.store = store;
         this.tail = new LogTail(shard, mailbox);
-        this.newEntities = new NewEntities(tail, mailbox);
+        this.reserved = new ReservedEntities(mailbox);
+        this.newEntities = new NewEntities(tail, reserved, mailbox);
     }
 
     // --- inside
@@ -53,6 +56,12 @@ public final class Incarnation {
     /** Decides between runs and actors who writes an entity's first event. */
     public NewEntities newEntities() {
         return newEntities;
+    }
+
+    /** The entities that transactions have reserved. */
+    @ApiStatus.Internal
+    public ReservedEntities reserved() {
+        return reserved;
     }
 
     /** Appends a write to the log, before it becomes readable. */

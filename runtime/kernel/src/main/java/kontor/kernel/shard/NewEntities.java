@@ -35,10 +35,14 @@ public final class NewEntities {
     private static final int MAX_RECENT = 256;
 
     private final LogTail tail;
+    private final ReservedEntities inTransactions;
     private final Consumer<ShardCommand> mailbox;
     private final Set<Key> loaded = new HashSet<>();
     private final Map<Key, Reservation> reserved = new HashMap<>();
     private final SequencedSet<Key> recent = new LinkedHashSet<>();
+
+    /** The writes that are on their way to the store past the log. */
+    private final Map<Key, CompletableFuture<Void>> direct = new HashMap<>();
 
     private record Key(String noun, String id) {
         Key(NounModel noun, String id) {
@@ -46,7 +50,8 @@ public final class NewEntities {
         }
     }
 
-    NewEntities(LogTail tail, Consumer<ShardCommand> mailbox) {
+    NewEntities(LogTail tail, ReservedEntities inTransactions, Consumer<ShardCommand> mailbox) {
+        this.inTransactions = inTransactions;
         this.tail = tail;
         this.mailbox = mailbox;
     }
@@ -56,15 +61,39 @@ public final class NewEntities {
     /** Reserves the id of a step that may create its entity. Returns null if the step is for the actor. */
     public synchronized @Nullable Reservation reserve(EntityRequest request) {
         var key = new Key(request.noun(), request.id());
-        if (loaded.contains(key)
-                || reserved.containsKey(key)
-                || !suits(request)
-                || tail.lastWrite(request.noun(), request.id()) != null) {
+        if (!suits(request) || isInUse(key, request)) {
             return null;
         }
         var reservation = new Reservation(key, request);
         reserved.put(key, reservation);
         return reservation;
+    }
+
+    private boolean isInUse(Key key, EntityRequest request) {
+        return loaded.contains(key)
+                || reserved.containsKey(key)
+                || direct.containsKey(key)
+                || tail.lastWrite(request.noun(), request.id()) != null
+                || inTransactions.of(request.noun(), request.id()) != null;
+    }
+
+    /**
+     * Lets a run write an entity directly to the store, and keeps its actor from starting meanwhile: a transaction that has been promised
+     * the id could not be refused any more. Returns the action that ends this, or null if the step is for the actor.
+     */
+    synchronized @Nullable Runnable beginDirectWrite(EntityRequest request) {
+        var key = new Key(request.noun(), request.id());
+        if (isInUse(key, request)) {
+            return null;
+        }
+        var written = new CompletableFuture<Void>();
+        direct.put(key, written);
+        return () -> {
+            synchronized (this) {
+                direct.remove(key, written);
+            }
+            written.complete(null);
+        };
     }
 
     // An actor remembers retried steps.
@@ -77,7 +106,11 @@ public final class NewEntities {
             case EntityCommand.Create _, EntityCommand.Put _ -> true;
             case EntityCommand.Update update -> update.create();
             case EntityCommand.WithoutRules(var then) -> creates(then);
-            case EntityCommand.Delete _, EntityCommand.IfVersion _ -> false;
+            case EntityCommand.Delete _,
+                    EntityCommand.IfVersion _,
+                    EntityCommand.Require _,
+                    EntityCommand.Sequence _,
+                    EntityCommand.Prepare _ -> false;
         };
     }
 
@@ -185,6 +218,10 @@ public final class NewEntities {
         var key = new Key(noun, id);
         loaded.add(key);
         reserved.remove(key);
+        var written = direct.get(key);
+        if (written != null) {
+            return written.thenApply(_ -> EntityState.NONE);
+        }
         var last = tail.lastWrite(noun, id);
         // Only the store knows whether a person has been forgotten meanwhile.
         if (last != null && last.event().version() == 1 && model.personal().ofNoun(noun.name()) == null) {

@@ -16,6 +16,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.flow.Routes;
 import kontor.kernel.flow.RunKeys;
 import kontor.kernel.flow.Stage;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.RuleModel;
@@ -294,6 +295,9 @@ final class Passes {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
                 case Notice notice -> notices.recover(notice);
+                case TransactionRow _ -> {
+                    // Coordinator and Participants recover these.
+                }
                 case Pass pass -> {
                     passes.recover(pass);
                     if (pass.status() == Status.ASKING) {

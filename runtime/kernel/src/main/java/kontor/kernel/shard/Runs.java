@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,15 @@ final class Runs {
     private final PassTable table;
     private final Passes passes;
     private final Batches batches;
+    private final Coordinator coordinator;
     private final Turns turns = new Turns();
     private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
     private final Set<String> blocked = new LinkedHashSet<>();
     /** The runs in memory whose turn has come while the node is paused. */
     private final Set<String> held = new LinkedHashSet<>();
+
+    /** The runs in memory whose turn has come before the transaction of an earlier attempt was applied. */
+    private final Set<String> behindCommit = new HashSet<>();
 
     private long tokens;
     private int executing;
@@ -43,7 +48,9 @@ final class Runs {
             RunWaiters waiters,
             PassTable table,
             Passes passes,
-            Batches batches) {
+            Batches batches,
+            Coordinator coordinator) {
+        this.coordinator = coordinator;
         this.context = context;
         this.backlog = backlog;
         this.reads = reads;
@@ -120,6 +127,10 @@ final class Runs {
             held.add(loaded.run.id());
             return;
         }
+        if (coordinator.holds(loaded.run.id())) {
+            behindCommit.add(loaded.run.id());
+            return;
+        }
         loaded.token = ++tokens;
         executing++;
         out.effect(new Effect.Start(loaded.ticket(), loaded.token));
@@ -129,6 +140,18 @@ final class Runs {
     void startHeld(Out out) {
         held.forEach(run -> start(Objects.requireNonNull(loadedRuns.get(run)), out));
         held.clear();
+    }
+
+    /** Lets the runs continue whose transactions have been applied. */
+    void continueCommitted(Out out) {
+        for (var run = coordinator.nextFinished(); run != null; run = coordinator.nextFinished()) {
+            var loaded = loadedRuns.get(run);
+            if (loaded != null && loaded.token > 0) {
+                out.effect(new Effect.Recorded(run, loaded.token));
+            } else if (loaded != null && behindCommit.remove(run)) {
+                start(loaded, out);
+            }
+        }
     }
 
     // --- leaving
@@ -160,7 +183,7 @@ final class Runs {
 
     // Unloads a run, and starts the next one that waits for its turn.
     void leave(LoadedRun loaded, Status resting, Instant now, Out out) {
-        unload(loaded);
+        unload(loaded, now, out);
         batches.left(loaded, now, out);
         if (resting != Status.EXECUTING) {
             passes.left(loaded.run, resting, now, out);
@@ -175,7 +198,9 @@ final class Runs {
         }
     }
 
-    private void unload(LoadedRun loaded) {
+    private void unload(LoadedRun loaded, Instant now, Out out) {
+        coordinator.abandon(loaded.run.id(), now, out);
+        behindCommit.remove(loaded.run.id());
         loadedRuns.remove(loaded.run.id());
         held.remove(loaded.run.id());
         backlog.finished(loaded.run.id());
@@ -190,7 +215,7 @@ final class Runs {
         moved(loaded, next, null, out);
         timer(next, out);
         if (isInOrder(next)) {
-            unload(loaded);
+            unload(loaded, now, out);
             turns.keep(next.id());
         } else {
             leave(loaded, Status.RETRYING, now, out);
@@ -207,7 +232,7 @@ final class Runs {
         blocked.remove(id);
         var pass = table.of(id);
         if (isLoaded(id)) {
-            unload(loaded);
+            unload(loaded, now, out);
             if (turns.has(key(loaded.run), id)) {
                 turns.keep(id);
             }

@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.Operation;
@@ -10,8 +11,10 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +73,18 @@ public sealed interface ShardCommand {
 
     /** A run has made progress and waits until that has its place in the log. */
     record Record(String run, long token, Progress progress) implements ShardCommand {}
+
+    /** Like {@link Record}, with a move of the run's transaction. */
+    @ApiStatus.Internal
+    record Transact(String run, long token, Progress progress, TransactionMove move) implements ShardCommand {}
+
+    /** An entity's reservation takes the next place in the shard's log. */
+    @ApiStatus.Internal
+    record Reserved(TransactionRow.Reservation reservation) implements ShardCommand {}
+
+    /** An entity has written the change of its reservation. */
+    @ApiStatus.Internal
+    record Applied(TransactionRow.Reservation reservation) implements ShardCommand {}
 
     /** A run gives up its thread. */
     record Suspend(String run, long token, Progress progress, Suspension reason) implements ShardCommand {}

@@ -12,6 +12,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
@@ -23,6 +24,7 @@ import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,8 @@ public final class ShardMachine {
     private final RunWaiters waiters;
     private final OpenPages pages;
     private final Outbox outbox;
+    private final Participants participants;
+    private final Coordinator coordinator;
     private final Gates gates;
     private final PassTable table;
     private final Debounces debounces;
@@ -89,6 +93,8 @@ public final class ShardMachine {
         pages = new OpenPages();
         outbox = new Outbox(context, this::receive, snapshot);
 
+        participants = new Participants(context, outbox);
+        coordinator = new Coordinator(context, outbox);
         var admitted = new AdmittedRuns(reads);
         var askers = new Askers();
         gates = new Gates();
@@ -99,11 +105,11 @@ public final class ShardMachine {
         var batches = new Batches(outbox, reads, waiters, table);
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
-        runs = new Runs(context, backlog, reads, waiters, table, passes, batches);
-        inbox = new Inbox(context, waiters, pages, runs, settings.maxRuns());
+        runs = new Runs(context, backlog, reads, waiters, table, passes, batches, coordinator);
+        inbox = new Inbox(context, waiters, pages, runs, participants, settings.maxRuns());
         ticks = new Ticks(context, inbox, snapshot);
         completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks);
-        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion);
+        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator);
         unused = new UnusedBranches(context, outbox, notices, completion);
         suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion, unused);
         operations = new Operations(context, reads, batches, runs, completion, suspended);
@@ -136,6 +142,8 @@ public final class ShardMachine {
 
     /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
+        participants.recover(snapshot.flow(), out);
+        coordinator.recover(snapshot.flow(), now, out);
         passes.recover(snapshot.flow(), now, out);
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
@@ -211,6 +219,9 @@ public final class ShardMachine {
             case ShardCommand.Caused(var messages) -> messages.forEach(message -> inbox.dispatch(message, now, out));
             case ShardCommand.Record(var run, var token, var progress) ->
                 attempts.record(run, token, progress, now, out);
+            case ShardCommand.Transact transact -> attempts.transact(transact, now, out);
+            case ShardCommand.Reserved(var reservation) -> participants.reserved(reservation, now, out);
+            case ShardCommand.Applied(var reservation) -> participants.applied(reservation, now, out);
             case ShardCommand.Suspend(var run, var token, var progress, var reason) ->
                 attempts.suspend(run, token, progress, reason, now, out);
             case ShardCommand.Finish(var run, var token, var progress, var end) ->
@@ -241,6 +252,7 @@ public final class ShardMachine {
 
     private void nudge(Instant now, Out out) {
         inbox.nudge();
+        participants.nudge(now, out);
         outbox.nudge(out);
         reads.retry(out);
         backlog.nudge();
@@ -262,6 +274,8 @@ public final class ShardMachine {
 
     private void beginDue(Instant now, Out out) {
         out.boundary();
+        inbox.dispatchReleased(now, out);
+        runs.continueCommitted(out);
         passes.proceed(now, out);
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
             if (due.message() != null && context.isPaused()) {
@@ -329,9 +343,19 @@ public final class ShardMachine {
             case Envelope.Reply(var run, var step, var outcome) ->
                 attempts.replied(run, step, outcome, now.date(), out);
             case Envelope.Flow(var signal) -> signal(signal, now.clock(), out);
+            case Envelope.Transaction(var signal) -> signal(signal, now.clock(), out);
             case Envelope.PageDone done when !each.isOpen(done.run(), done.step()) -> unused.late(done, now, out);
             case Envelope.PageDone done -> each.done(done, now, out);
             case Envelope.PageCancelled page -> completion.cancelPage(page, now, out);
+        }
+    }
+
+    private void signal(TransactionSignal signal, Instant now, Out out) {
+        switch (signal) {
+            case TransactionSignal.Commit commit -> participants.commit(commit, now, out);
+            case TransactionSignal.Release(var transaction) -> participants.release(transaction, out);
+            case TransactionSignal.Applied applied -> coordinator.applied(applied, now, out);
+            case TransactionSignal.Inquire inquiry -> coordinator.inquire(inquiry, now, out);
         }
     }
 
@@ -360,9 +384,15 @@ public final class ShardMachine {
         addDeferred(out);
     }
 
-    /** Whether a run executes, or is about to. */
+    /** Whether a run executes or is about to, or an entity is about to write for one. */
     boolean hasActiveRuns() {
-        return runs.executing() > 0 || reads.anyStarting();
+        return runs.executing() > 0 || reads.anyStarting() || participants.isApplying();
+    }
+
+    /** How many entities are reserved by transactions. */
+    @ApiStatus.Internal
+    public int reservations() {
+        return participants.size();
     }
 
     /** How many runs are in memory. */
@@ -407,7 +437,11 @@ public final class ShardMachine {
 
     /** Whether some work continues only with a {@link ShardCommand.Nudge}. */
     public boolean needsNudge() {
-        return outbox.size() > 0 || backlog.size() > 0 || reads.anyFailed() || passes.needsNudge();
+        return outbox.size() > 0
+                || backlog.size() > 0
+                || reads.anyFailed()
+                || passes.needsNudge()
+                || participants.size() > 0;
     }
 
     /** Returns the error for a run that does not exist. */

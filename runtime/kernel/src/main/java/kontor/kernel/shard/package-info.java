@@ -6,6 +6,7 @@
  *   <li>input and output: {@link kontor.kernel.shard.ShardCommand}, {@link kontor.kernel.shard.ShardEvent},
  *       {@link kontor.kernel.shard.Effect}; a run's life as a table, {@link kontor.kernel.shard.RunLifecycle};
  *   <li>the ways to other shards and to stored runs: {@code Outbox}, {@code PendingReads};
+ *   <li>transactions: {@code Participants}, {@code Coordinator};
  *   <li>flow control: {@code PassTable}, {@code Debounces}, {@code Passes}, {@code Batches};
  *   <li>how runs begin: {@code EachSteps}, {@code Runs}, {@code Inbox}, {@code Ticks};
  *   <li>how they end and continue: {@code RunCompletion}, {@code Attempts}, {@code SuspendedRuns}, {@code Operations},

@@ -8,8 +8,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import kontor.sdk.Allowance;
+import kontor.sdk.Db;
 import kontor.sdk.Embedding;
 import kontor.sdk.Found;
 import kontor.sdk.Lambdas.Answer;
@@ -140,6 +142,16 @@ public interface Run {
     <E> E put(Noun<E> noun, E entity);
 
     <E> void delete(Noun<E> noun, String id);
+
+    /** Updates an entity if it exists and meets the condition. */
+    default <E> Optional<E> tryUpdate(Noun<E> noun, String id, Where<E> where, List<Change<E>> changes) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no conditional writes");
+    }
+
+    /** Carries out all changes that the body collects, or none of them. */
+    default Db.Committed atomically(Consumer<TransactionWrites> body) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
+    }
 
     /** Destroys the key of a person. */
     default void forget(Noun<?> noun, String id) {

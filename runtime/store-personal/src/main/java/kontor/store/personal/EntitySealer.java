@@ -13,12 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.file.FileIds;
+import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -41,6 +44,9 @@ final class EntitySealer {
     /** Rows as they are stored, or as this write will store them. */
     private final Map<List<String>, EntityState> rows = new HashMap<>();
 
+    /** By reference, the persons that a transaction gives to an entity which it may not have written yet. */
+    private final Map<String, List<String>> expected = new HashMap<>();
+
     EntitySealer(Seals seals, Model model, Queries store) {
         this.seals = seals;
         this.model = model;
@@ -57,7 +63,10 @@ final class EntitySealer {
     Set<String> keysOf(Collection<String> persons) {
         var names = new TreeSet<String>();
         for (var person : persons) {
-            if (Persons.isReference(person)) {
+            var owners = expected.get(person);
+            if (owners != null) {
+                names.addAll(keysOf(owners));
+            } else if (Persons.isReference(person)) {
                 var parts = person.split("/", 2);
                 names.addAll(keysOf(model.noun(parts[0]), parts[1]));
             } else {
@@ -133,6 +142,8 @@ final class EntitySealer {
             return with(plain, plain.event(), plain.before(), plain.after(), messages);
         }
         var event = plain.event();
+        expect(event.cause());
+        expected.remove(Persons.reference(noun, plain.id()));
         var before = event.version() == 1 ? EntityState.NONE : row(noun, plain.id());
         if (before.version() != event.version() - 1) {
             throw WriteConflicts.version(noun.name(), plain.id(), before.version(), event.version());
@@ -148,6 +159,47 @@ final class EntitySealer {
         var after = Entities.evolve(StoredNouns.of(model, noun), before, sealed);
         rows.put(List.of(noun.name(), plain.id()), after);
         return with(plain, sealed, before, after, message -> messages.apply(message.identifiedBy(sealed.hash())));
+    }
+
+    /** Encrypts the personal values of a planned change with the keys that its event will have. */
+    TransactionRow.Reservation seal(TransactionRow.Reservation plain) {
+        var noun = model.noun(plain.entity().noun());
+        var layout = model.personal().ofNoun(plain.entity().noun());
+        if (noun == null || layout == null) {
+            return plain;
+        }
+        expect(plain.cause());
+        return plain.withState(state -> (ObjectNode) layout.map(
+                state,
+                (person, value) -> seals.seal(plannedKeys(noun, plain, layout.linked(state), person, value), value)));
+    }
+
+    private Set<String> plannedKeys(
+            NounModel noun, TransactionRow.Reservation plain, List<String> linked, String person, JsonNode value) {
+        var id = plain.entity().id();
+        if (PersonalData.holdsCopies(noun)) {
+            var copied = new TreeSet<>(keysOf(noun, id));
+            copied.addAll(keysOf(plain.cause().persons()));
+            return unlessBlank(copied, value);
+        }
+        boolean isSelf = person.equals(Persons.reference(noun, id)) && !linked.isEmpty();
+        return unlessBlank(keysOf(isSelf ? linked : List.of(person)), value);
+    }
+
+    private void expect(@Nullable Cause cause) {
+        if (cause != null && cause.transaction() != null) {
+            expected.putAll(cause.transaction().owners());
+        }
+    }
+
+    /** Notes to whom an entity belongs once its transaction has been applied. */
+    void expect(CommittedEntity entity) {
+        var noun = model.noun(entity.noun());
+        var layout = model.personal().ofNoun(entity.noun());
+        var linked = layout == null ? List.<String>of() : layout.linked(entity.state());
+        if (noun != null && !linked.isEmpty() && !PersonalData.holdsCopies(noun)) {
+            expected.put(Persons.reference(noun, entity.id()), linked);
+        }
     }
 
     private ObjectNode change(NounModel noun, Layout layout, Stored plain, EntityState before) {

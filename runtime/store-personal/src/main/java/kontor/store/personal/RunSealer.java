@@ -136,7 +136,7 @@ final class RunSealer {
         return switch (StepKind.of(step).answer()) {
             case OWN -> outcome;
             case PAYLOADS -> each(value, member -> member(step.target(), member, entities));
-            case ENTITIES, SCORED_ENTITIES ->
+            case ENTITIES, SCORED_ENTITIES, TRANSACTION ->
                 value.isArray()
                         ? each(value, row -> entity(step, row, RunPersons.entity(step, row), entities))
                         : new Outcome.Done(entity(step, value, value, entities));
@@ -157,7 +157,7 @@ final class RunSealer {
     }
 
     private JsonNode entity(StepRecord step, JsonNode whole, JsonNode state, EntitySealer entities) {
-        var layout = persons.layoutOfEntities(step);
+        var layout = whole.isNull() ? null : persons.layoutOf(step, whole);
         var names = new TreeSet<String>();
         if (layout != null) {
             layout.forEach(state, null, (person, value) -> names.addAll(entities.keysFor(person, value)));

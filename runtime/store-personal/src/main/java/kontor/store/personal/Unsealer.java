@@ -13,6 +13,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.Pass;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -164,7 +165,7 @@ final class Unsealer {
                 done.branch() == null
                         ? done
                         : done.of(done.branch().with(outcome(done.branch().outcome())));
-            case Envelope.PageCancelled _, Envelope.Flow _ -> stored;
+            case Envelope.PageCancelled _, Envelope.Flow _, Envelope.Transaction _ -> stored;
         };
     }
 
@@ -261,6 +262,9 @@ final class Unsealer {
     }
 
     private FlowRow flow(FlowRow stored) {
+        if (stored instanceof TransactionRow.Reservation reservation) {
+            return reservation.withState(state -> (ObjectNode) json(state));
+        }
         return stored instanceof Pass pass && pass.end() instanceof Outcome.Refused error
                 ? pass.ending(outcome(error))
                 : stored;

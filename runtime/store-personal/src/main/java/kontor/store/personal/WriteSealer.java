@@ -15,9 +15,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import kontor.kernel.Names;
+import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.file.FileIds;
 import kontor.kernel.flow.Pass;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -108,6 +110,8 @@ final class WriteSealer {
                         ? event
                         : new ShardEvent.EachMoved(
                                 run, step, state.with(sealerOf(run).condition(state.where(), entities)));
+            case ShardEvent.FlowMoved(var name, TransactionRow.Reservation reservation) ->
+                new ShardEvent.FlowMoved(name, entities.seal(reservation));
             case ShardEvent.FlowMoved(var name, var row) ->
                 row instanceof Pass pass && pass.end() instanceof Outcome.Refused error
                         ? new ShardEvent.FlowMoved(
@@ -203,7 +207,7 @@ final class WriteSealer {
                         ? done
                         : done.of(end.with(outcome(keysOfBranch(end.run(), end.outcome()), end.outcome())));
             }
-            case Envelope.PageCancelled _, Envelope.Flow _ -> envelope;
+            case Envelope.PageCancelled _, Envelope.Flow _, Envelope.Transaction _ -> envelope;
         };
     }
 
@@ -299,7 +303,7 @@ final class WriteSealer {
     private static boolean hasForeignOutcome(StepRecord step) {
         return switch (StepKind.of(step).answer()) {
             case REPLY, BRANCH, MESSAGE -> true;
-            case OWN, ENTITIES, SCORED_ENTITIES, PAYLOADS, VALUE -> false;
+            case OWN, ENTITIES, SCORED_ENTITIES, PAYLOADS, VALUE, TRANSACTION -> false;
         };
     }
 
@@ -333,6 +337,9 @@ final class WriteSealer {
     private StepRecord step(String run, StepRecord step) {
         if (StepKind.BRANCH.is(step) && step.outcome() != null) {
             return branch(run, step, step.outcome());
+        }
+        if (StepKind.TRANSACTION.is(step) && step.outcome() instanceof Outcome.Done(var answer)) {
+            CommittedEntity.in(answer).forEach(entities::expect);
         }
         var sealer = sealerOf(run);
         sealer.see(step);

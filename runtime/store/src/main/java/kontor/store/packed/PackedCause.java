@@ -2,8 +2,11 @@ package kontor.store.packed;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.kernel.message.Cause;
+import kontor.kernel.message.EntityVersion;
+import kontor.kernel.message.TransactionLink;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Cause} in bytes. Its ids are written relative to an id in the same row, which mostly is its run's or begins with it. */
@@ -15,7 +18,20 @@ public final class PackedCause {
     public static byte[] of(Cause cause, String known) {
         var out = new Packer(128);
         write(cause, known, out);
+        var next = cause.transaction() == null ? null : cause.transaction().next();
+        if (next != null) {
+            out.text(next.noun()).text(next.id()).number(next.version());
+        }
         return out.bytes();
+    }
+
+    /** Reads the result of {@link #of}. The link of a transaction comes last, where earlier releases ignore it. */
+    public static Cause read(byte[] packed, String known) {
+        var in = new Unpacker(packed);
+        var cause = read(in, known);
+        return in.hasMore()
+                ? cause.partOf(new TransactionLink(new EntityVersion(in.text(), in.text(), in.number()), Map.of()))
+                : cause;
     }
 
     public static void write(Cause cause, String known, Packer out) {

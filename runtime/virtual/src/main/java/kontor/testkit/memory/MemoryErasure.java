@@ -111,17 +111,24 @@ final class MemoryErasure {
                 : message.as(message.type(), payload).identifiedBy(Erasure.HASH);
     }
 
+    private JsonNode erased(StepRecord step, JsonNode element) {
+        if (element.isNull()) {
+            return element;
+        }
+        var layout = new RunPersons(data).layoutOf(step, element);
+        return layout != null && anyForgotten(layout.persons(RunPersons.entity(step, element))) ? NULL : element;
+    }
+
     private StepRecord erased(StepRecord step) {
-        var layout = new RunPersons(data).layoutOfEntities(step);
-        if (layout == null || !(step.outcome() instanceof Outcome.Done(var value))) {
+        if (!(step.outcome() instanceof Outcome.Done(var value))) {
             return step;
         }
         JsonNode rest = value.isArray()
                 ? Json.list()
                         .addAll(value.valueStream()
-                                .map(one -> anyForgotten(layout.persons(RunPersons.entity(step, one))) ? NULL : one)
+                                .map(one -> erased(step, one))
                                 .toList())
-                : anyForgotten(layout.persons(value)) ? NULL : value;
+                : erased(step, value);
         return rest.equals(value)
                 ? step
                 : new StepRecord(

@@ -11,12 +11,15 @@ import kontor.kernel.entity.EntityMachine;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** Carries out the decisions of an {@link EntityMachine}, as the entity's actor does in a real node. */
 final class EntityHost implements EntityMachine.Host {
@@ -127,6 +130,21 @@ final class EntityHost implements EntityMachine.Host {
     @Override
     public void publish(Stored stored) {
         shard.publish(stored);
+    }
+
+    @Override
+    public TransactionRow.@Nullable Reservation reservation() {
+        return incarnation.reserved().of(noun, id);
+    }
+
+    @Override
+    public void reserve(TransactionRow.Reservation reservation) {
+        incarnation.reserved().add(reservation);
+    }
+
+    @Override
+    public void applied(TransactionRow.Reservation reservation) {
+        shard.tell(new ShardCommand.Applied(reservation));
     }
 
     @Override

@@ -19,6 +19,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.TransactionMove;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class RunThread {
     final Map<Integer, Outcome> replies = new HashMap<>();
     boolean cancelled;
     boolean stopping;
+
+    /** Whether it has paused while there was no other work, since its last record. */
+    boolean hasPausedAlone;
 
     /** The timeout that has passed while the attempt finishes its step. */
     @Nullable
@@ -77,6 +81,12 @@ final class RunThread {
         record Pause(Duration duration) implements Request {}
 
         record Entity(EntityRequest request) implements Request {}
+
+        record Prepare(List<EntityRequest> requests) implements Request {}
+
+        record Transact(Progress progress, TransactionMove move) implements Request {}
+
+        record Nonce() implements Request {}
 
         record Call(Witness.Call call, @Nullable CallAttempt attempt) implements Request {}
 

@@ -33,6 +33,10 @@ final class VirtualContext {
     final Guard guard = new Guard(new VirtualWorkers());
     final Timers timers = new Timers();
     LogicalClock stamps = new LogicalClock();
+
+    /** Stands in for a random number, and so outlasts crashes. */
+    long nonces;
+
     private final List<Runnable> tasks = new ArrayList<>();
     private Instant now;
     private Instant moment;

@@ -20,8 +20,10 @@ import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.Incarnation;
 import kontor.testkit.virtual.RunThread.Request;
+import org.jspecify.annotations.Nullable;
 
 /** The host of a run in a virtual node. Every request that takes time hands control back to the driver. */
 final class VirtualHost implements RunHost {
@@ -141,10 +143,31 @@ final class VirtualHost implements RunHost {
         if (answer == UNREACHABLE) {
             finish(NOTHING, new End.Unreachable(what + " did not come within " + PATIENCE));
         }
+        requireAvailable(answer);
+        return Objects.requireNonNull(answer);
+    }
+
+    private void requireAvailable(@Nullable Object answer) {
         if (answer instanceof EntityAnswer.Unavailable(var detail)) {
             finish(NOTHING, new End.Unreachable(detail));
         }
-        return Objects.requireNonNull(answer);
+    }
+
+    @Override
+    public List<EntityAnswer> prepare(List<EntityRequest> requests) {
+        var answers = (List<?>) answered(new Request.Prepare(requests), "the answer of an entity to a transaction");
+        answers.forEach(this::requireAvailable);
+        return answers.stream().map(EntityAnswer.class::cast).toList();
+    }
+
+    @Override
+    public void transact(Progress progress, TransactionMove move) {
+        thread.ask(new Request.Transact(progress, move));
+    }
+
+    @Override
+    public long nonce() {
+        return (Long) Objects.requireNonNull(thread.ask(new Request.Nonce()));
     }
 
     @Override

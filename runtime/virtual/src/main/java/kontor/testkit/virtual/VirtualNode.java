@@ -83,6 +83,7 @@ public final class VirtualNode {
     public VirtualNode successor(Model model, Store store) {
         var next = new VirtualNode(shape, model, store, context.outside, context.chance, context.witness, now());
         next.epoch = epoch;
+        next.context.nonces = context.nonces;
         next.crash();
         return next;
     }

@@ -2,9 +2,11 @@ package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import kontor.kernel.message.Outcome;
@@ -165,7 +167,10 @@ final class VirtualRuns {
     private void carryOut(RunThread thread, Request ask) {
         var run = thread.run;
         switch (ask) {
-            case Request.Record(var progress) -> shard.tell(new ShardCommand.Record(run, thread.token, progress));
+            case Request.Record(var progress) -> {
+                thread.hasPausedAlone = false;
+                shard.tell(new ShardCommand.Record(run, thread.token, progress));
+            }
             case Request.Suspend(var progress, var reason) -> {
                 abandon(run, thread.token);
                 shard.tell(new ShardCommand.Suspend(run, thread.token, progress, reason));
@@ -181,6 +186,10 @@ final class VirtualRuns {
             case Request.Reply(var step, var patient) -> reply(thread, step, patient);
             case Request.Pause(var duration) -> pause(thread, duration);
             case Request.Entity(var request) -> entity(thread, request);
+            case Request.Prepare(var requests) -> prepare(thread, requests);
+            case Request.Transact(var progress, var move) ->
+                shard.tell(new ShardCommand.Transact(run, thread.token, progress, move));
+            case Request.Nonce _ -> scheduleResume(thread, ++context.nonces);
             case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
             case Request.Call(var call, var attempt) ->
                 whenDurable(thread, () -> shard.task(() -> call(thread, call, attempt)));
@@ -196,7 +205,12 @@ final class VirtualRuns {
         long asked = thread.asked;
         Runnable wake = shard.alive(() -> answered(run, token, asked, duration));
         if (context.hasTasks()) {
-            afterOthers(ROUNDS_OF_A_PAUSE, wake);
+            // Pauses of slightly different lengths end in different rounds.
+            afterOthers(ROUNDS_OF_A_PAUSE + duration.getNano() % ROUNDS_OF_A_PAUSE, wake);
+        } else if (!thread.hasPausedAlone) {
+            // The work that it wants to wait for may have ended since it asked.
+            thread.hasPausedAlone = true;
+            context.task(wake);
         } else {
             context.timers.at(context.now().plus(duration), wake);
         }
@@ -223,7 +237,25 @@ final class VirtualRuns {
         }
     }
 
-    private void pass(CompletionStage<EntityAnswer> stage, Consumer<Object> then) {
+    private void prepare(RunThread thread, List<EntityRequest> requests) {
+        var run = thread.run;
+        long asked = thread.asked;
+        long token = thread.token;
+        var answers = new ArrayList<CompletableFuture<EntityAnswer>>();
+        for (var request : requests) {
+            var call = new VirtualEntityCall(context, node.shardOf(request.id()), request);
+            answers.add((shard.incarnation().contains(request.id()) ? call.inside() : call.ask(request))
+                    .toCompletableFuture());
+        }
+        pass(
+                CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                        .thenApply(_ ->
+                                answers.stream().map(CompletableFuture::join).toList()),
+                shard.alive(answer -> answered(run, token, asked, answer)));
+        startTimeout(thread);
+    }
+
+    private void pass(CompletionStage<?> stage, Consumer<Object> then) {
         stage.whenComplete((answer, failure) ->
                 context.task(() -> then.accept(failure == null ? answer : VirtualHost.UNREACHABLE)));
     }

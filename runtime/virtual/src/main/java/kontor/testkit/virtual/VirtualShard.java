@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
@@ -103,13 +104,14 @@ final class VirtualShard implements ShardDriver.Host {
         return Objects.requireNonNull(driver, "the shard is up");
     }
 
-    /** Envelopes for other shards, runs in memory, and the backlog. */
+    /** Envelopes for other shards, runs in memory, the backlog, and reservations. */
     int unfinished() {
         return driver == null
                 ? 0
                 : driver.machine().outgoing()
                         + driver.machine().liveRuns()
-                        + driver.machine().backlog();
+                        + driver.machine().backlog()
+                        + driver.machine().reservations();
     }
 
     // --- time
@@ -234,6 +236,7 @@ final class VirtualShard implements ShardDriver.Host {
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
+        incarnation.reserved().recover(snapshot);
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
         machine.nameRuns(context.outside::named);
@@ -394,6 +397,12 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.RequestCancel(var run) -> runs.cancel(run);
             case Effect.RequestStop(var run) -> runs.stop(run);
             case Effect.Abandon(var run, var token) -> runs.abandon(run, token);
+            case Effect.Apply(var reservation, var next) ->
+                decided(reservation.entity(), new EntityInput.Commit(reservation.transaction(), next));
+            case Effect.Unreserve(var reservation) -> {
+                incarnation.reserved().remove(reservation);
+                decided(reservation.entity(), new EntityInput.Unreserve(reservation.transaction()));
+            }
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted(var waiter, var results) -> ((Submission) waiter).answer(results.getFirst());
             case Effect.Operated(Submission refused, var _, var _) ->
@@ -410,6 +419,13 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.FindTick find -> query(() -> queries.tick(find));
             case Effect.Search(var waiting) -> task(() -> node.waits().search(waiting));
             case Effect.Announce(var message) -> task(() -> node.waits().announce(message));
+        }
+    }
+
+    private void decided(EntityVersion entity, EntityInput decision) {
+        var noun = context.model.noun(entity.noun());
+        if (noun != null) {
+            context.delayed(alive(() -> task(() -> deliver(noun, entity.id(), decision))));
         }
     }
 

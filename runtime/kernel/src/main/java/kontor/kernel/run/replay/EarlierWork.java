@@ -105,6 +105,8 @@ public final class EarlierWork {
                     UPSERT,
                     UPDATE,
                     DELETE,
+                    TRY_UPDATE,
+                    TRANSACTION,
                     WRITE,
                     FORGET,
                     EMBED,

@@ -29,9 +29,11 @@ import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.TransactionMove;
 import kontor.kernel.run.Trial;
 import kontor.kernel.run.Undo;
 import kontor.kernel.run.replay.EarlierWork.Verdict;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,7 @@ public final class RunJournal {
     private Verdict.@Nullable Again repeatedCall;
 
     private boolean observed;
+    private boolean isCollecting;
     private long unrecordedBytes;
     private int next;
     private int skipped;
@@ -166,6 +169,9 @@ public final class RunJournal {
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
     public StepRecord begin(StepKind kind, String target, JsonNode request) {
+        if (isCollecting) {
+            throw insideTransaction((kind + " " + target.split("/", 2)[0]).strip());
+        }
         // A run that is cancelled during a step must still register the compensation of that step.
         advance(kind != StepKind.UNDO);
         this.kind = kind;
@@ -201,16 +207,12 @@ public final class RunJournal {
                 yield copy;
             }
             case Verdict.Again again -> again.step().reopened(index, hash, request);
-            case Verdict.New _ when !(lineup.cutOff() && writesEntity()) -> null;
+            case Verdict.New _ when !(lineup.cutOff() && kind.writesBeforeItsRecord()) -> null;
             case Verdict.New _, Verdict.Unsure _ -> {
                 requireConsent();
                 yield null;
             }
         };
-    }
-
-    private boolean writesEntity() {
-        return !kind.callsOutside() && kind.repeated() == StepKind.Repeated.IF_REFUSED;
     }
 
     private void requireConsent() {
@@ -252,9 +254,35 @@ public final class RunJournal {
             flush();
         }
         if (mayBeCancelled) {
-            host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+            checkpoint();
         }
         index = next++;
+    }
+
+    /** Returns unless the run has been cancelled, or must begin again with another release. */
+    public void checkpoint() {
+        host.checkpoint(new Progress(List.copyOf(unrecordedSteps), List.copyOf(sends)));
+    }
+
+    /** Executes the lambda of a transaction, in which no step may begin. */
+    public void collect(Runnable lambda) {
+        if (isCollecting) {
+            throw insideTransaction(StepKind.TRANSACTION.word());
+        }
+        isCollecting = true;
+        try {
+            lambda.run();
+        } finally {
+            isCollecting = false;
+        }
+    }
+
+    private static KontorException insideTransaction(String step) {
+        return new KontorException(
+                Code.WORD_IN_TRANSACTION,
+                "the operation '" + step
+                        + "' was used inside the lambda of db.atomically(...), which only collects changes;"
+                        + " nothing was changed. Write through tx, read before the transaction, and send after it");
     }
 
     /** Passes the steps of a kind that the shard has recorded after the current one, and returns them. */
@@ -468,6 +496,11 @@ public final class RunJournal {
 
     public void flush() {
         host.record(take());
+    }
+
+    /** Records the new steps together with a move of a transaction. */
+    public void transact(TransactionMove move) {
+        host.transact(take(), move);
     }
 
     void outgoing(Outgoing send) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.TreeSet;
 import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -96,8 +97,31 @@ public final class StepMatch {
             case ENTITY, CHANGES -> noun == null ? request : written(noun, request);
             case CONDITION -> noun == null ? request : FilterTranslation.of(noun, noun, request);
             case QUERY -> noun == null ? request : query(noun, request.deepCopy());
+            case CONDITIONAL_CHANGES -> noun == null ? request : conditional(noun, request);
+            case TRANSACTION ->
+                TransactionPart.json(
+                        TransactionPart.in(request).stream().map(this::part).toList());
             case OWN, VALUE -> request;
         };
+    }
+
+    private static JsonNode conditional(NounModel noun, JsonNode request) {
+        return Json.object()
+                .<ObjectNode>set("where", FilterTranslation.of(noun, noun, request.path("where")))
+                .set("changes", written(noun, request.path("changes")));
+    }
+
+    private TransactionPart part(TransactionPart part) {
+        var noun = code.noun(part.noun());
+        if (noun == null) {
+            return part;
+        }
+        var value = switch (part.kind()) {
+            case REQUIRE -> FilterTranslation.of(noun, noun, part.value());
+            case CREATE, UPDATE, UPSERT -> written(noun, part.value());
+            case DELETE -> part.value();
+        };
+        return new TransactionPart(part.kind(), noun.name(), part.id(), value);
     }
 
     private static JsonNode written(NounModel noun, JsonNode request) {

@@ -26,9 +26,7 @@ final class WindDown {
     /** Must see every step without a recorded outcome. {@code open} is its record if it has begun before. */
     boolean stopsBefore(StepKind kind, @Nullable StepRecord open) {
         boolean mayHaveHappened = isInDoubt
-                && (kind.callsOutside()
-                        ? open != null
-                        : kind == StepKind.SEND || kind.repeated() == StepKind.Repeated.IF_REFUSED);
+                && (kind.callsOutside() ? open != null : kind == StepKind.SEND || kind.writesBeforeItsRecord());
         // Only sends can precede an unrecorded write.
         isInDoubt &= kind == StepKind.SEND;
         return (wasCancelled || host.isStopping())

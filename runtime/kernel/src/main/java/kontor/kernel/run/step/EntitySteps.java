@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.CommandTranslation;
@@ -45,6 +46,8 @@ public final class EntitySteps {
     /** A size in bytes above the limit of a step's answer. At this size no more rows are read, and the answer is refused. */
     private static final long OVER_LIMIT = Limits.VALUE + 1L;
 
+    private static final Set<String> NOT_MET = Code.ids(Code.CONDITION_NOT_MET, Code.NO_ENTITY, Code.ENTITY_DELETED);
+
     private final Ticket ticket;
     private final RuleModel rule;
     private final RunHost host;
@@ -78,7 +81,8 @@ public final class EntitySteps {
         return Values.done(step(StepKind.UPSERT, noun, idOf(state), state, new EntityCommand.Put(state)));
     }
 
-    private ObjectNode state(NounModel noun, JsonNode entity) {
+    /** Returns an entity in normal form, with an id. */
+    ObjectNode state(NounModel noun, JsonNode entity) {
         var given = ((ObjectNode) entity).deepCopy();
         if (given.path("id").isNull() || given.path("id").asText().isEmpty()) {
             given.put("id", steps.newId(noun.name()));
@@ -95,18 +99,53 @@ public final class EntitySteps {
     }
 
     public JsonNode update(NounModel noun, String id, List<? extends Change<?>> changes, boolean create) {
-        var fields = new ArrayList<FieldChange>();
-        var request = Json.list();
+        var request = json(changes);
+        var command = new EntityCommand.Update(FieldChange.in(request), create);
+        return Values.done(step(create ? StepKind.UPSERT : StepKind.UPDATE, noun, id, request, command));
+    }
+
+    static JsonNode json(List<? extends Change<?>> changes) {
+        var list = Json.list();
         for (var change : changes) {
-            var value = Json.of(change.value());
-            fields.add(new FieldChange(change.field(), change.kind(), value));
-            request.addObject()
+            list.addObject()
                     .put("field", change.field())
                     .put("kind", Json.wireName(change.kind()))
-                    .set("value", value);
+                    .set("value", Json.of(change.value()));
         }
-        var command = new EntityCommand.Update(fields, create);
-        return Values.done(step(create ? StepKind.UPSERT : StepKind.UPDATE, noun, id, request, command));
+        return list;
+    }
+
+    /** Returns the entity after the changes, or JSON null if it does not exist or does not meet the condition. */
+    public JsonNode tryUpdate(NounModel noun, String id, Where<?> where, List<? extends Change<?>> changes) {
+        var condition = Filters.json(Filters.of(noun, where));
+        var changed = json(changes);
+        var request = Json.object().<ObjectNode>set("where", condition).set("changes", changed);
+        var outcome = steps.effect(StepKind.TRY_UPDATE, noun.name() + "/" + id, request, (step, hash) -> {
+            awaitUpgrade("db.tryUpdate");
+            var command = new EntityCommand.Sequence(
+                    List.of(require(noun, condition), new EntityCommand.Update(FieldChange.in(changed), false)));
+            return outcome(ask(noun, id, command, step, hash));
+        });
+        return outcome instanceof Refused(var code, var _) && NOT_MET.contains(code)
+                ? NullNode.getInstance()
+                : Values.done(outcome);
+    }
+
+    /** Returns a condition in the names of the newest release. Only the running code knows the default of a removed field. */
+    EntityCommand require(NounModel noun, JsonNode where) {
+        return new EntityCommand.Require(
+                steps.isOldRelease() ? FilterTranslation.of(noun, steps.newest(noun), where) : where);
+    }
+
+    /** Ends the attempt, which is then retried, while the cluster has a node that could not read the request. */
+    void awaitUpgrade(String operation) {
+        if (host.hasOlderNode()) {
+            steps.journal()
+                    .finish(
+                            new RunHost.End.Unreachable(
+                                    operation
+                                            + " waits, because a node of the cluster has an older version of Kontor; it continues when all nodes are upgraded"));
+        }
     }
 
     public void delete(NounModel noun, String id) {
@@ -159,13 +198,24 @@ public final class EntitySteps {
             return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());
         }
         var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasGenerated(id));
+        var request = request(noun, id, command, new StepKey(ticket.run().id(), step, hash), blind);
+        var answer = host.entity(request);
+        for (int tries = 1; answer instanceof EntityAnswer.Contended; tries++) {
+            Contention.pause(host, steps, tries);
+            answer = host.entity(request);
+        }
+        return answer;
+    }
+
+    /** Returns a request in the names of the newest release. */
+    EntityRequest request(NounModel noun, String id, EntityCommand command, StepKey key, boolean blind) {
         var request = new EntityRequest(
                 noun,
                 id,
                 command,
-                new StepKey(ticket.run().id(), step, hash),
+                key,
                 steps.first(),
-                steps.personal().ofWrite(steps.cause(step), noun, command),
+                steps.personal().ofWrite(steps.cause(key.step()), noun, command),
                 ticket.message().depth() + 1,
                 ticket.run().startedAt(),
                 blind);
@@ -173,14 +223,15 @@ public final class EntitySteps {
             request = request.to(steps.newest(noun));
             steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
         }
-        return host.entity(request);
+        return request;
     }
 
     private static Outcome outcome(EntityAnswer answer) {
         return switch (answer) {
             case EntityAnswer.Done(var state, var _) -> new Done(state == null ? NullNode.getInstance() : state);
             case EntityAnswer.Refused(var code, var detail, var _) -> new Refused(code, detail);
-            case EntityAnswer.Unavailable _ -> throw new IllegalStateException("the host ends the attempt: " + answer);
+            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Prepared _ ->
+                throw new IllegalStateException("a write ends only when it is done or refused: " + answer);
         };
     }
 

@@ -43,17 +43,34 @@ final class WrittenFiles {
 
     /** Returns the answer to a write, or its refusal. */
     EntityAnswer around(EntityCommand command, Supplier<EntityAnswer> write) {
+        var refusal = refusalOf(command);
+        var answer = refusal == null ? write.get() : refusal;
+        if (answer instanceof EntityAnswer.Refused) {
+            release();
+        }
+        return answer;
+    }
+
+    /** Gives back the files that {@link #refusalOf} has reserved for their persons, because the write has not happened. */
+    void release() {
+        reserved.forEach(one -> host.await(host.store().releaseFile(one.file, one.person)));
+    }
+
+    /** Returns the refusal of a write, or null if it may give the entity its files. */
+    EntityAnswer.@Nullable Refused refusalOf(EntityCommand command) {
         if (!mayHoldFiles()) {
-            return write.get();
+            return null;
         }
         var inner = unwrapped(command);
-        var values = values(inner);
-        boolean isUpdate = inner instanceof EntityCommand.Update;
+        var values = Json.object().put("id", id);
+        inner.forEach(one -> addValues(one, values));
+        boolean isUpdate = inner.stream()
+                .noneMatch(one -> one instanceof EntityCommand.Create || one instanceof EntityCommand.Put);
         var layout =
                 PersonalData.holdsCopies(noun) ? null : steps.code().personal().ofNoun(noun.name());
         boolean changesOwner = layout != null && isUpdate && layout.namesOwnerIn(values);
         if (!changesOwner && FileIds.mentioned(values).isEmpty()) {
-            return write.get();
+            return null;
         }
         var stored = steps.current(noun, id);
         JsonNode before = stored.exists() && stored.state() != null
@@ -70,11 +87,7 @@ final class WrittenFiles {
                                     .setAll(values)
                             : values);
         }
-        var answer = refusal == null ? write.get() : refusal;
-        if (answer instanceof EntityAnswer.Refused) {
-            reserved.forEach(one -> host.await(host.store().releaseFile(one.file, one.person)));
-        }
-        return answer;
+        return refusal;
     }
 
     // The first two conditions spare most writes the look at their shape.
@@ -84,24 +97,23 @@ final class WrittenFiles {
                 && FileForm.isWithin(noun.shape());
     }
 
-    private static EntityCommand unwrapped(EntityCommand command) {
+    private static List<EntityCommand> unwrapped(EntityCommand command) {
         return switch (command) {
             case EntityCommand.IfVersion(var then, var _) -> unwrapped(then);
             case EntityCommand.WithoutRules(var then) -> unwrapped(then);
-            default -> command;
+            case EntityCommand.Sequence(var commands) -> commands;
+            default -> List.of(command);
         };
     }
 
-    /** Returns the values that a command adds, arranged as they are in the entity. */
-    private ObjectNode values(EntityCommand command) {
-        var values = Json.object().put("id", id);
+    /** Collects the values that a command adds, arranged as they are in the entity. */
+    private static void addValues(EntityCommand command, ObjectNode values) {
         switch (command) {
-            case EntityCommand.Create(var state) -> values.setAll(state);
-            case EntityCommand.Put(var state) -> values.setAll(state);
+            case EntityCommand.Create(var state) -> values.setAll(state.deepCopy());
+            case EntityCommand.Put(var state) -> values.setAll(state.deepCopy());
             case EntityCommand.Update(var changes, var _) -> changes.forEach(change -> add(change, values));
             default -> {}
         }
-        return values;
     }
 
     private static void add(EntityCommand.FieldChange change, ObjectNode values) {

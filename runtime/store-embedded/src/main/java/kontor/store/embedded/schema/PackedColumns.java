@@ -11,7 +11,6 @@ import kontor.kernel.model.Json;
 import kontor.store.packed.Deflation;
 import kontor.store.packed.PackedCause;
 import kontor.store.packed.Packer;
-import kontor.store.packed.Unpacker;
 import org.jspecify.annotations.Nullable;
 
 /** Columns that hold either text, as they did up to format 7, or the same value in fewer bytes, as a blob. */
@@ -72,7 +71,7 @@ public final class PackedColumns {
     static @Nullable Cause cause(ResultSet row, int column, String known) throws SQLException {
         return switch (row.getObject(column)) {
             case null -> null;
-            case byte[] packed -> PackedCause.read(new Unpacker(packed), known);
+            case byte[] packed -> PackedCause.read(packed, known);
             case Object text -> Wire.read(text.toString().getBytes(StandardCharsets.UTF_8), Cause.class);
         };
     }

@@ -1,0 +1,171 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import kontor.kernel.Limits;
+import kontor.kernel.entity.EntityCommand.FieldChange;
+import kontor.kernel.entity.TransactionPart;
+import kontor.kernel.entity.TransactionPart.Kind;
+import kontor.kernel.message.Admission;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TransactionWrites;
+import kontor.sdk.words.Change;
+import kontor.sdk.words.Noun;
+import kontor.sdk.words.Where;
+import org.jspecify.annotations.Nullable;
+
+/** The conditions and changes that the lambda of a transaction collects. It refuses those that no entity could accept. */
+final class TransactionPlan implements TransactionWrites {
+    private final EntitySteps entities;
+    private final List<TransactionPart> parts = new ArrayList<>();
+    private final Map<String, OfEntity> byEntity = new LinkedHashMap<>();
+    private boolean isClosed;
+
+    /** A mistake that the lambda may have caught. Committing the rest would be half a transaction. */
+    private @Nullable KontorException mistake;
+
+    /** The parts for one entity, in their order. */
+    record OfEntity(NounModel noun, String id, List<TransactionPart> parts) {}
+
+    TransactionPlan(EntitySteps entities) {
+        this.entities = entities;
+    }
+
+    /** Ends the collecting. */
+    void close() {
+        isClosed = true;
+    }
+
+    /** Returns the request of the step. */
+    JsonNode request() {
+        if (mistake != null) {
+            throw mistake;
+        }
+        return TransactionPart.json(parts);
+    }
+
+    Collection<OfEntity> entities() {
+        return byEntity.values();
+    }
+
+    @Override
+    public <E> void require(Noun<E> noun, String id, Where<E> where) {
+        add(noun, model -> new TransactionPart(Kind.REQUIRE, model.name(), id, Filters.json(Filters.of(model, where))));
+    }
+
+    @Override
+    public <E> String create(Noun<E> noun, E entity) {
+        return add(noun, model -> whole(Kind.CREATE, model, entity));
+    }
+
+    @Override
+    public <E> String put(Noun<E> noun, E entity) {
+        return add(noun, model -> whole(Kind.UPSERT, model, entity));
+    }
+
+    private TransactionPart whole(Kind kind, NounModel noun, @Nullable Object entity) {
+        var state = entities.state(noun, Json.of(entity));
+        return new TransactionPart(kind, noun.name(), state.get("id").asText(), state);
+    }
+
+    @Override
+    public <E> void update(Noun<E> noun, String id, List<Change<E>> changes) {
+        add(noun, model -> new TransactionPart(Kind.UPDATE, model.name(), id, EntitySteps.json(changes)));
+    }
+
+    @Override
+    public <E> void upsert(Noun<E> noun, String id, List<Change<E>> changes) {
+        add(noun, model -> new TransactionPart(Kind.UPSERT, model.name(), id, EntitySteps.json(changes)));
+    }
+
+    @Override
+    public void delete(Noun<?> noun, String id) {
+        add(noun, model -> new TransactionPart(Kind.DELETE, model.name(), id, Json.of(null)));
+    }
+
+    /** Adds a part, and returns the id of its entity. */
+    private String add(Noun<?> noun, Function<NounModel, TransactionPart> make) {
+        if (isClosed) {
+            throw new KontorException(
+                    Code.TRANSACTION_CLOSED,
+                    "tx was used for " + noun.name()
+                            + " after the lambda of its db.atomically(...) had ended, and this had no effect;"
+                            + " add all changes inside the lambda, or begin another transaction");
+        }
+        try {
+            var model = entities.noun(noun.name());
+            var part = make.apply(model);
+            var earlier = partsOf(model, part.id());
+            requireConsistent(earlier, part);
+            earlier.add(part);
+            parts.add(part);
+            return part.id();
+        } catch (KontorException e) {
+            mistake = e;
+            throw e;
+        }
+    }
+
+    private List<TransactionPart> partsOf(NounModel noun, String id) {
+        Admission.checkId(id, "/id");
+        var key = noun.name() + "/" + id;
+        if (byEntity.size() == Limits.TRANSACTION && !byEntity.containsKey(key)) {
+            throw new KontorException(
+                    Code.TRANSACTION_TOO_LARGE,
+                    "the transaction names more than " + Limits.TRANSACTION
+                            + " entities, which is the limit; nothing was changed."
+                            + " Split it into smaller transactions, or use each(...)");
+        }
+        return byEntity.computeIfAbsent(key, _ -> new OfEntity(noun, id, new ArrayList<>()))
+                .parts();
+    }
+
+    private static void requireConsistent(List<TransactionPart> earlier, TransactionPart part) {
+        for (var before : earlier) {
+            var reason = contradiction(before, part);
+            if (reason != null) {
+                throw new KontorException(
+                        Code.CONTRADICTORY_CHANGES,
+                        "the transaction has contradictory changes of " + part.noun() + " '" + part.id() + "': "
+                                + reason
+                                + "; nothing was changed. Remove one of them, or check whether the id occurs twice by mistake");
+            }
+        }
+    }
+
+    /** Returns why a part would discard or undo an earlier one; null if it builds on it. */
+    private static @Nullable String contradiction(TransactionPart before, TransactionPart part) {
+        if (before.kind() == Kind.REQUIRE || (part.kind() == Kind.REQUIRE && before.kind() != Kind.DELETE)) {
+            return null;
+        }
+        if (before.kind() == Kind.DELETE || !part.value().isArray()) {
+            return "tx." + part.kind().word() + " follows tx." + before.kind().word();
+        }
+        var earlier = before.value().isArray() ? FieldChange.in(before.value()) : List.<FieldChange>of();
+        return FieldChange.in(part.value()).stream()
+                .filter(change -> earlier.stream().anyMatch(other -> overwrites(change, other)))
+                .map(change -> "its field '" + change.field() + "' is changed, and then set to another value")
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean overwrites(FieldChange change, FieldChange earlier) {
+        return change.field().equals(earlier.field())
+                && isAbsolute(change)
+                && !(isAbsolute(earlier) && Equivalence.test(change.value(), earlier.value()));
+    }
+
+    private static boolean isAbsolute(FieldChange change) {
+        return change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR;
+    }
+}

@@ -1,0 +1,254 @@
+package kontor.kernel.run.step;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import kontor.kernel.entity.CommittedEntity;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.TransactionPart.Kind;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.EntityVersion;
+import kontor.kernel.message.Outcome;
+import kontor.kernel.message.TransactionLink;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Persons;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.TransactionMove;
+import kontor.kernel.run.replay.Steps;
+import kontor.kernel.run.replay.Values;
+import kontor.kernel.run.step.TransactionPlan.OfEntity;
+import kontor.sdk.Db;
+import kontor.sdk.spi.Code;
+import kontor.sdk.spi.TransactionWrites;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code db.atomically} as a step. The run prepares the entities, and its shard decides by recording the step's outcome. An attempt that
+ * ends before that has changed nothing. docs/internals/transactions.md describes the protocol.
+ */
+public final class TransactionSteps {
+    private final Ticket ticket;
+    private final RunHost host;
+    private final Steps steps;
+    private final EntitySteps entities;
+
+    /** The events of the transaction once all its entities are reserved. */
+    private @Nullable List<EntityVersion> prepared;
+
+    /**
+     * An entity of the transaction.
+     *
+     * @param noun the noun of the running code
+     */
+    private record Participant(NounModel noun, EntityCommand command, EntityRequest request) {
+        /** All releases agree on this order, so transactions that wait for entities in it cannot deadlock. */
+        static final Comparator<Participant> ORDER = Comparator.<Participant, String>comparing(
+                        one -> one.request.noun().firstName())
+                .thenComparing(Participant::id);
+
+        String id() {
+            return request.id();
+        }
+    }
+
+    public TransactionSteps(Ticket ticket, RunHost host, Steps steps, EntitySteps entities) {
+        this.ticket = ticket;
+        this.host = host;
+        this.steps = steps;
+        this.entities = entities;
+    }
+
+    /** Takes the step, once. */
+    public Db.Committed atomically(Consumer<TransactionWrites> body) {
+        var plan = new TransactionPlan(entities);
+        try {
+            steps.journal().collect(() -> body.accept(plan));
+        } finally {
+            plan.close();
+        }
+        var outcome = steps.effect(StepKind.TRANSACTION, "", plan.request(), (step, hash) -> prepare(plan, step, hash));
+        if (prepared != null) {
+            steps.journal().transact(new TransactionMove.Commit(prepared));
+        }
+        return new CommittedEntities(steps, CommittedEntity.in(Values.done(outcome)));
+    }
+
+    private Outcome prepare(TransactionPlan plan, int step, String hash) {
+        if (plan.entities().isEmpty()) {
+            return new Outcome.Done(Json.list());
+        }
+        entities.awaitUpgrade("db.atomically");
+        var key = new StepKey(ticket.run().id(), step, hash);
+        var participants = plan.entities().stream()
+                .map(one -> participant(one, key))
+                .sorted(Participant.ORDER)
+                .toList();
+        var files = new ArrayList<WrittenFiles>();
+        var refusal = refusalOf(participants, files);
+        var outcome = refusal == null ? reserve(participants, withOwners(participants)) : refusal;
+        if (outcome instanceof Outcome.Refused) {
+            files.forEach(WrittenFiles::release);
+        }
+        return outcome;
+    }
+
+    private Participant participant(OfEntity one, StepKey key) {
+        var command = new EntityCommand.Sequence(one.parts().stream()
+                .map(part -> part.kind() == Kind.REQUIRE ? entities.require(one.noun(), part.value()) : part.command())
+                .toList());
+        return new Participant(one.noun(), command, entities.request(one.noun(), one.id(), command, key, false));
+    }
+
+    /** Makes the checks that precede any write, and adds the files that they reserve. */
+    private Outcome.@Nullable Refused refusalOf(List<Participant> participants, List<WrittenFiles> files) {
+        for (var one : participants) {
+            files.add(new WrittenFiles(host, steps, one.noun(), one.id()));
+            var ofFiles = files.getLast().refusalOf(one.command());
+            var refusal = ofFiles == null
+                    ? steps.personal().refusalOf(one.noun(), one.id(), one.command())
+                    : refused(one, ofFiles);
+            if (refusal != null) {
+                return refusal;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the causes of the participants' events. */
+    private List<Cause> withOwners(List<Participant> participants) {
+        var data = host.model().personal();
+        var owners = new HashMap<String, List<String>>();
+        for (var one : participants) {
+            var request = one.request();
+            var written = data.ownersWritten(request.noun(), one.id(), request.command());
+            if (!written.isEmpty()) {
+                owners.put(Persons.reference(request.noun(), one.id()), written);
+            }
+        }
+        return participants.stream()
+                .map(Participant::request)
+                .map(request -> {
+                    var needed = new TreeMap<String, List<String>>();
+                    addOwners(data.personsWritten(request.noun(), request.id(), request.command()), owners, needed);
+                    return request.cause().partOf(new TransactionLink(null, needed));
+                })
+                .toList();
+    }
+
+    private static void addOwners(
+            Collection<String> persons, Map<String, List<String>> owners, Map<String, List<String>> needed) {
+        for (var person : persons) {
+            var behind = owners.get(person);
+            if (behind != null && needed.putIfAbsent(person, behind) == null) {
+                addOwners(behind, owners, needed);
+            }
+        }
+    }
+
+    /** Reserves all entities, or none. It first asks them all at once; if one is taken, it begins again and waits for each in turn. */
+    private Outcome reserve(List<Participant> participants, List<Cause> causes) {
+        var ids = participants.stream().map(Participant::id).toList();
+        for (int tries = participants.size() > 1 ? 0 : 1; ; tries++) {
+            var transaction = ticket.run().id() + "." + Long.toHexString(host.nonce());
+            steps.journal().transact(new TransactionMove.Begin(transaction, ids));
+            boolean waits = tries > 0;
+            var requests = IntStream.range(0, ids.size())
+                    .mapToObj(i -> asPrepare(participants.get(i).request(), causes.get(i), transaction, waits))
+                    .toList();
+            var answers = waits ? inTurn(requests) : host.prepare(requests);
+            var reserved = IntStream.range(0, answers.size())
+                    .filter(i -> answers.get(i) instanceof EntityAnswer.Prepared)
+                    .mapToObj(ids::get)
+                    .toList();
+            if (reserved.size() == ids.size()) {
+                // A run that was cancelled while it waited, or whose release is no longer current, does not commit.
+                steps.journal().checkpoint();
+                return committed(participants, answers);
+            }
+            steps.journal().transact(new TransactionMove.Abort(reserved));
+            for (int i = 0; i < answers.size(); i++) {
+                if (answers.get(i) instanceof EntityAnswer.Refused refused) {
+                    return refused(participants.get(i), refused);
+                }
+            }
+            if (waits) {
+                Contention.pause(host, steps, tries);
+            }
+        }
+    }
+
+    private EntityRequest asPrepare(EntityRequest request, Cause cause, String transaction, boolean waits) {
+        var command = new EntityCommand.Prepare(
+                request.command(), transaction, ticket.run().shard(), waits);
+        return new EntityRequest(
+                request.noun(),
+                request.id(),
+                command,
+                request.key(),
+                request.first(),
+                cause,
+                request.depth(),
+                request.since(),
+                false);
+    }
+
+    /** Returns the answers up to the first entity that is not reserved. */
+    private List<EntityAnswer> inTurn(List<EntityRequest> requests) {
+        var answers = new ArrayList<EntityAnswer>();
+        for (var request : requests) {
+            answers.addAll(host.prepare(List.of(request)));
+            if (!(answers.getLast() instanceof EntityAnswer.Prepared)) {
+                break;
+            }
+        }
+        return answers;
+    }
+
+    private Outcome committed(List<Participant> participants, List<EntityAnswer> answers) {
+        var answer = Json.list();
+        var events = new ArrayList<EntityVersion>();
+        for (int i = 0; i < answers.size(); i++) {
+            var one = participants.get(i);
+            var vote = (EntityAnswer.Prepared) answers.get(i);
+            long version = vote.after().version();
+            answer.add(new CommittedEntity(
+                            one.noun().name(),
+                            one.id(),
+                            version,
+                            vote.changes(),
+                            Json.of(vote.after().state()))
+                    .json());
+            if (vote.changes()) {
+                events.add(new EntityVersion(one.request().noun().firstName(), one.id(), version));
+            }
+        }
+        prepared = events;
+        return new Outcome.Done(answer);
+    }
+
+    // A single write to a missing entity is retried, because it may still be created. The refusal of a transaction is
+    // final.
+    private static Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal) {
+        var detail = "the transaction changed nothing: ";
+        if (Code.NO_ENTITY.is(refusal.code())) {
+            return new Outcome.Refused(
+                    Code.NO_ENTITY_IN_TRANSACTION,
+                    detail + "there is no " + by.noun().name() + " '" + by.id() + "'; check the id, or use tx.upsert");
+        }
+        var names = refusal.detail().contains("'" + by.id() + "'");
+        return new Outcome.Refused(
+                refusal.code(), detail + (names ? "" : by.noun().name() + " '" + by.id() + "': ") + refusal.detail());
+    }
+}

@@ -1,0 +1,46 @@
+package kontor.kernel.shard;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import kontor.kernel.flow.TransactionRow.Reservation;
+import kontor.kernel.model.NounModel;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The reservations of a shard as its entities see them, including those that are not durable yet. Safe for all threads. */
+@ApiStatus.Internal
+public final class ReservedEntities {
+    private final Map<String, Reservation> reservations = new ConcurrentHashMap<>();
+    private final Consumer<ShardCommand> mailbox;
+
+    ReservedEntities(Consumer<ShardCommand> mailbox) {
+        this.mailbox = mailbox;
+    }
+
+    /** Takes the stored reservations. It must precede the start of any entity. */
+    public void recover(ShardSnapshot snapshot) {
+        for (var row : snapshot.flow()) {
+            if (row instanceof Reservation reservation) {
+                reservations.put(reservation.name(), reservation);
+            }
+        }
+    }
+
+    /** Returns the reservation of an entity, or null. */
+    public @Nullable Reservation of(NounModel noun, String id) {
+        return reservations.isEmpty() ? null : reservations.get(Reservation.nameOf(noun.firstName(), id));
+    }
+
+    /** Appends a reservation to the log. */
+    public void add(Reservation reservation) {
+        reservations.put(reservation.name(), reservation);
+        mailbox.accept(new ShardCommand.Reserved(reservation));
+    }
+
+    /** Carries out {@link Effect.Unreserve}. */
+    public void remove(Reservation reservation) {
+        reservations.computeIfPresent(
+                reservation.name(), (_, known) -> known.transaction().equals(reservation.transaction()) ? null : known);
+    }
+}
