@@ -1,0 +1,115 @@
+package kontor.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import kontor.testkit.simulation.PlantedBug;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Transactions under the faults of {@link SimulatorTest}, with cancellations, timeouts, pauses and a new release. A fenced owner is a shard
+ * that dies before or after a write without learning which. {@code -Dkontor.seed=42} runs one seed, {@code -Dkontor.seeds=5000} more.
+ */
+@Tag("slow")
+class TransactionSimulationTest {
+    private static final int SEEDS = 100;
+    private static final Path KERNEL = Path.of("../kernel/src/main/java/kontor/kernel");
+
+    private static LongStream seeds(long count) {
+        var only = Long.getLong("kontor.seed");
+        return only == null ? LongStream.range(0, Long.getLong("kontor.seeds", count)) : LongStream.of(only);
+    }
+
+    @Test
+    void historiesAreSerializableWhateverHappens() {
+        assertThat(seeds(SEEDS)
+                        .parallel()
+                        .map(TransactionSimulationTest::simulate)
+                        .sum())
+                .as("committed transactions")
+                .isPositive();
+    }
+
+    @Test
+    void transactionsThatWantTheSameEntitiesEndWithoutATimeout() {
+        seeds(SEEDS / 5).parallel().forEach(TransactionSimulationTest::rush);
+    }
+
+    static int simulate(long seed) {
+        return judge(seed, true, BankSimulation::run);
+    }
+
+    static int rush(long seed) {
+        return judge(seed, false, BankSimulation::rush);
+    }
+
+    private static int judge(long seed, boolean faults, Consumer<BankSimulation> life) {
+        try {
+            var simulation = new BankSimulation(seed, faults);
+            life.accept(simulation);
+            var verdict = new BankVerdict(simulation);
+            int committed = verdict.check();
+            simulation.node.advance(Duration.ofSeconds(2));
+            verdict.checkNothingIsLeft();
+            return committed;
+        } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError("seed " + seed + " fails (-Dkontor.seed=" + seed + "): " + e.getMessage(), e);
+        }
+    }
+
+    /** A source file, a text in it, and the text that replaces it. */
+    enum Bug {
+        PREPARE_LETS_OTHER_WRITES_PASS(
+                "entity/EntityMachine", "reservation == null && !steps.isEmpty()", "!steps.isEmpty()"),
+        PREPARE_IS_NOT_STORED(
+                "shard/Participants", "out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));", ""),
+        PREPARE_WAITS_OUT_OF_ORDER("entity/EntityMachine", "&& !prepare.waits()", "&& false"),
+        PREPARE_GIVES_UP_ITS_UNIQUE_VALUE(
+                "entity/EntityMachine", ".contains(valueOf(question))) {", ".contains(null)) {"),
+        PREPARE_IS_OVERTAKEN_BY_A_CREATE("shard/NewEntities", "if (isInUse(key, request)) {", "if (false) {"),
+        DECIDE_FORGETS_AN_OPEN_TRANSACTION("shard/Coordinator", "!openIds.contains(id) && ", ""),
+        DECIDE_IS_NOT_STORED(
+                "shard/Coordinator", "out.event(new ShardEvent.FlowMoved(decision.name(), decision));", ""),
+        DECIDE_LETS_THE_RUN_CONTINUE("shard/Attempts", "!coordinator.holds(run)", "true"),
+        APPLY_IS_NOT_RECOVERED("shard/Participants", "out.event(new ShardEvent.FlowMoved(commit.name(), commit));", ""),
+        APPLY_STARTS_TRIGGERS_AT_ONCE("shard/Participants", "share != null && share.held.add(message)", "false");
+
+        final String file;
+        final String right;
+        final String wrong;
+
+        Bug(String file, String right, String wrong) {
+            this.file = file;
+            this.right = right;
+            this.wrong = wrong;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Bug.class)
+    void aPlantedBugIsFound(Bug bug, @TempDir Path folder) throws Exception {
+        new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
+            var life = loader.loadClass(getClass().getName())
+                    .getDeclaredMethod(bug == Bug.PREPARE_WAITS_OUT_OF_ORDER ? "rush" : "simulate", long.class);
+            life.setAccessible(true);
+            // Few seeds find the rarest bug, so its search begins near one of them.
+            assertThatThrownBy(() -> {
+                        for (long seed = 0; seed < SEEDS; seed++) {
+                            life.invoke(null, (seed + (bug == Bug.PREPARE_IS_OVERTAKEN_BY_A_CREATE ? 40 : 0)) % SEEDS);
+                        }
+                    })
+                    .cause()
+                    .hasMessageStartingWith("seed ")
+                    .satisfies(found -> System.err.println(
+                            bug + ": " + found.getMessage().lines().findFirst().orElseThrow()));
+        });
+    }
+}
