@@ -3,15 +3,12 @@ package kontor.kernel.entity;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import kontor.kernel.entity.EntityCommand.Prepare;
 import kontor.kernel.entity.EntityInput.Holds;
 import kontor.kernel.entity.EntityInput.Step;
 import kontor.kernel.entity.UniqueValues.Value;
@@ -46,12 +43,9 @@ public final class EntityMachine {
     private final EntityWrites writes;
     private final Host host;
     private final EarlierTries attempts;
-    /** The first step is the one under way. */
-    private final Deque<Step> steps = new ArrayDeque<>(1);
+    private final StepQueue steps = new StepQueue();
 
     private final Deque<Holds> questions = new ArrayDeque<>(0);
-    /** When each step of a transaction arrived. */
-    private final Map<Step, Instant> arrivals = new IdentityHashMap<>(0);
 
     private @Nullable Reservation reservation;
 
@@ -222,11 +216,9 @@ public final class EntityMachine {
     /** Ends the machine: all its callers are told to retry. */
     public void abort(String reason) {
         phase = new Phase.Leaving();
-        steps.forEach(step -> host.answer(replyTo(step.caller()), unavailable(reason)));
+        steps.removeAll(_ -> true).forEach(step -> host.answer(replyTo(step.caller()), unavailable(reason)));
         questions.forEach(question -> host.answer(question.caller(), unavailable(reason)));
-        steps.clear();
         questions.clear();
-        arrivals.clear();
     }
 
     private static Object replyTo(Object caller) {
@@ -253,30 +245,16 @@ public final class EntityMachine {
     // --- steps
 
     private void add(Step step, Instant now) {
-        if (reservation != null && isImpatient(step)) {
+        if (reservation != null && StepQueue.isImpatient(step)) {
             reply(step.caller(), new EntityAnswer.Contended(reservation.transaction()));
-            return;
+        } else {
+            steps.add(step, now);
         }
-        if (step.request().command() instanceof Prepare) {
-            arrivals.put(step, now);
-        }
-        steps.add(step);
-    }
-
-    private Step takeStep() {
-        var step = steps.remove();
-        arrivals.remove(step);
-        return step;
-    }
-
-    /** Returns the step under way if it belongs to a transaction. */
-    private @Nullable Prepare preparing() {
-        return steps.element().request().command() instanceof Prepare prepare ? prepare : null;
     }
 
     private void begin(EntityRequest request, Instant now) {
         // A transaction that is tried again has had no effect.
-        if (preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {
+        if (steps.preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {
             phase = new Phase.LookingUp();
             var current = state;
             call(store -> EarlierEffect.find(store, request, current)
@@ -295,7 +273,7 @@ public final class EntityMachine {
     private void decide(Instant now) {
         switch (writes.plan(state, steps.element().request(), now)) {
             case EntityWrites.Plan.Answer(EntityAnswer.Done same)
-            when preparing() != null -> reserve(null, new EntityAnswer.Prepared(same, false));
+            when steps.preparing() != null -> reserve(null, new EntityAnswer.Prepared(same, false));
             case EntityWrites.Plan.Answer(var answer) -> finish(answer);
             case EntityWrites.Plan.Change(var stored) ->
                 claim(new Phase.Claiming(stored, UniqueValues.gained(noun, state, stored.after()), 0, 0));
@@ -308,7 +286,7 @@ public final class EntityMachine {
             phase = new Phase.Releasing(next);
         } else if (next == null) {
             phase = new Phase.Ready();
-        } else if (preparing() != null) {
+        } else if (steps.preparing() != null) {
             var request = steps.element().request();
             reserve(
                     Reservations.plan(next, request.depth(), request.since()),
@@ -335,7 +313,7 @@ public final class EntityMachine {
     }
 
     private void finish(EntityAnswer answer) {
-        reply(takeStep().caller(), answer);
+        reply(steps.remove().caller(), answer);
         afterReleases(null);
     }
 
@@ -345,33 +323,22 @@ public final class EntityMachine {
         return reservation != null && reservation.transaction().equals(transaction);
     }
 
-    /** Whether a step must not wait for a reservation, because its transaction may hold later entities. */
-    private static boolean isImpatient(Step step) {
-        return step.request().command() instanceof Prepare prepare && !prepare.waits();
-    }
-
     private void reserve(@Nullable PlannedChange change, EntityAnswer answer) {
         var step = steps.element();
-        var prepare = Objects.requireNonNull(preparing());
+        var prepare = Objects.requireNonNull(steps.preparing());
         var made = new Reservation(
                 prepare.transaction(),
                 prepare.coordinator(),
                 new EntityVersion(noun.firstName(), id, state.version()),
                 step.request().cause(),
                 change,
-                Objects.requireNonNull(arrivals.get(step)));
+                steps.arrival());
         reservation = made;
         isInherited = false;
         host.reserve(made);
         finish(answer);
-        for (var waiting = steps.iterator(); waiting.hasNext(); ) {
-            var next = waiting.next();
-            if (isImpatient(next)) {
-                waiting.remove();
-                arrivals.remove(next);
-                reply(next.caller(), new EntityAnswer.Contended(made.transaction()));
-            }
-        }
+        steps.removeAll(StepQueue::isImpatient)
+                .forEach(next -> reply(next.caller(), new EntityAnswer.Contended(made.transaction())));
     }
 
     private void apply(Reservation reserved, EntityInput.Commit decided, Instant now) {
@@ -446,7 +413,7 @@ public final class EntityMachine {
 
     // Waiting here for the other transaction could deadlock, so the caller asks again.
     private void ownerReserved(Phase.Claiming claiming, EntityInput.OwnerReserved answer) {
-        var prepare = preparing();
+        var prepare = steps.preparing();
         var isOwn = prepare != null && prepare.transaction().equals(answer.transaction());
         stopClaiming(
                 claiming, isOwn ? taken(claiming, answer.owner()) : new EntityAnswer.Contended(answer.transaction()));
@@ -460,7 +427,7 @@ public final class EntityMachine {
     }
 
     private void stopClaiming(Phase.Claiming claiming, EntityAnswer answer) {
-        release(claiming.values().subList(0, claiming.index()), takeStep().caller(), answer);
+        release(claiming.values().subList(0, claiming.index()), steps.remove().caller(), answer);
         afterReleases(null);
     }
 
@@ -475,7 +442,7 @@ public final class EntityMachine {
             return;
         }
         if (next != null && holds(next.after(), question)) {
-            var prepare = preparing();
+            var prepare = steps.preparing();
             reply(question.caller(), prepare == null ? true : new EntityAnswer.Contended(prepare.transaction()));
             return;
         }

@@ -3,6 +3,7 @@ package kontor.kernel.run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
@@ -36,10 +37,17 @@ public final class Rereading {
     private static boolean isWithoutEffect(StepRecord step) {
         return switch (StepKind.of(step).repeated()) {
             case ALWAYS -> true;
-            case IF_REFUSED -> step.outcome() instanceof Refused;
+            case IF_REFUSED -> step.outcome() instanceof Refused || isConsistentRead(step);
             case IF_STORE_REFUSED -> step.outcome() instanceof Refused refused && Code.Area.STORE.has(refused.code());
             case NEVER -> false;
         };
+    }
+
+    private static boolean isConsistentRead(StepRecord step) {
+        return StepKind.TRANSACTION.is(step)
+                && step.request().isArray()
+                && TransactionPart.in(step.request()).stream()
+                        .allMatch(part -> part.kind() == TransactionPart.Kind.REQUIRE);
     }
 
     private static StepRecord forgotten(StepRecord step, Instant now) {

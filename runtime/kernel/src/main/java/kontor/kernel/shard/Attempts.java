@@ -89,10 +89,19 @@ final class Attempts {
         if (current(command.run(), command.token()) != null) {
             coordinator.handle(command.run(), command.move(), now, out);
         }
-        record(command.run(), command.token(), command.progress(), now, out);
+        save(command.run(), command.token(), command.progress(), now, out);
     }
 
     void record(String run, long token, Progress progress, Instant now, Out out) {
+        // An attempt that begins again after a deployment may take another step than the transaction that it was
+        // preparing.
+        if (current(run, token) != null) {
+            coordinator.abandon(run, now, out);
+        }
+        save(run, token, progress, now, out);
+    }
+
+    private void save(String run, long token, Progress progress, Instant now, Out out) {
         var loaded = current(run, token);
         if (loaded == null) {
             out.effect(new Effect.Abandon(run, token));

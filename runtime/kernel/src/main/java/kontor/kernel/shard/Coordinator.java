@@ -63,8 +63,6 @@ final class Coordinator {
     void handle(String run, TransactionMove move, Instant now, Out out) {
         switch (move) {
             case TransactionMove.Begin begin -> {
-                // After a deployment the attempt begins again from its record.
-                abandon(run, now, out);
                 open.put(run, begin);
                 openIds.add(begin.transaction());
             }

@@ -75,7 +75,7 @@ final class Participants {
     }
 
     /** An entity that has written its change before the restart reports that again. */
-    void recover(List<FlowRow> rows, Out out) {
+    void recover(List<FlowRow> rows, Instant now, Out out) {
         for (var row : rows) {
             if (row instanceof Reservation reservation) {
                 add(reservation);
@@ -84,6 +84,13 @@ final class Participants {
         for (var row : rows) {
             if (row instanceof Committing commit) {
                 begin(Objects.requireNonNull(shares.get(commit.signal().transaction())), commit, out);
+            }
+        }
+        // Their coordinators have mostly restarted, too.
+        for (var share : List.copyOf(shares.values())) {
+            if (share.commit == null) {
+                inquire(share, now, out);
+                out.boundary();
             }
         }
     }

@@ -142,7 +142,7 @@ public final class ShardMachine {
 
     /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
-        participants.recover(snapshot.flow(), out);
+        participants.recover(snapshot.flow(), now, out);
         coordinator.recover(snapshot.flow(), now, out);
         passes.recover(snapshot.flow(), now, out);
         // Pages first: one of their runs may end while it is recovered.

@@ -32,7 +32,7 @@ final class TransactionPlan implements TransactionWrites {
     private boolean isClosed;
 
     /** A mistake that the lambda may have caught. Committing the rest would be half a transaction. */
-    private @Nullable KontorException mistake;
+    private @Nullable RuntimeException mistake;
 
     /** The parts for one entity, in their order. */
     record OfEntity(NounModel noun, String id, List<TransactionPart> parts) {}
@@ -110,7 +110,7 @@ final class TransactionPlan implements TransactionWrites {
             earlier.add(part);
             parts.add(part);
             return part.id();
-        } catch (KontorException e) {
+        } catch (RuntimeException e) {
             mistake = e;
             throw e;
         }
