@@ -17,12 +17,20 @@ class PlantedBugsTest {
 
     /** Where the search begins for a bug that few seeds find. It only saves time: all seeds of a build are tried if need be. */
     private static final Map<Bug, Integer> FIRST_SEED = Map.of(
-            Bug.FORGOTTEN_STEP_KEY, 105,
-            Bug.TICK_NAMED_BY_THE_WALL_CLOCK, 13,
-            Bug.EVENT_DATED_BEFORE_ITS_RUN, 13,
-            Bug.ANSWER_THAT_LEAVES_TOO_EARLY, 15,
-            Bug.STEP_OF_A_LOST_RUN, 43,
-            Bug.STAMP_OF_THE_WALL_CLOCK, 13);
+            Bug.FORGOTTEN_STEP_KEY,
+            105,
+            Bug.TICK_NAMED_BY_THE_WALL_CLOCK,
+            13,
+            Bug.EVENT_DATED_BEFORE_ITS_RUN,
+            13,
+            Bug.ANSWER_THAT_LEAVES_TOO_EARLY,
+            15,
+            Bug.STEP_OF_A_LOST_RUN,
+            54,
+            Bug.CREATED_BESIDE_ITS_ACTOR,
+            61,
+            Bug.STAMP_OF_THE_WALL_CLOCK,
+            13);
 
     @TempDir
     Path folder;
@@ -46,7 +54,7 @@ class PlantedBugsTest {
                 "release(decisions); phase = new Phase.Writing(record, new Out(), null); host.write(record);"),
         EVENT_DATED_BEFORE_ITS_RUN(
                 "entity/EntityWrites", "now.isBefore(request.since()) ? request.since() : now", "now"),
-        ANSWER_THAT_LEAVES_TOO_EARLY("entity/EntityMachine", "caller instanceof Incarnation.Insider ||", "true ||"),
+        ANSWER_THAT_LEAVES_TOO_EARLY("entity/EntityMachine", "if (caller instanceof Incarnation.Insider", "if (true"),
         READ_THAT_DOES_NOT_WAIT(
                 "shard/Incarnation", "durable().thenApply(_ -> store)", "CompletableFuture.completedStage(store)"),
         REFUSAL_THAT_DOES_NOT_END_THE_INCARNATION(

@@ -71,7 +71,7 @@ class TransactionSimulationTest {
                 "entity/EntityMachine", "reservation == null && !steps.isEmpty()", "!steps.isEmpty()"),
         PREPARE_IS_NOT_STORED(
                 "shard/Participants", "out.event(new ShardEvent.FlowMoved(reservation.name(), reservation));", ""),
-        PREPARE_WAITS_OUT_OF_ORDER("entity/StepQueue", "&& !prepare.waits()", "&& false"),
+        PREPARE_WAITS_OUT_OF_ORDER("run/step/TransactionSteps", ".sorted(Participant.ORDER)", ""),
         PREPARE_GIVES_UP_ITS_UNIQUE_VALUE(
                 "entity/EntityMachine", ".contains(valueOf(question))) {", ".contains(null)) {"),
         PREPARE_IS_OVERTAKEN_BY_A_CREATE("shard/NewEntities", "if (isInUse(key, request)) {", "if (false) {"),

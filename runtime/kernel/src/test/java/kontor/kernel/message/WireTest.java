@@ -58,6 +58,14 @@ class WireTest {
                 new Envelope.PageDone("r1", 2, 3, 99, 1),
                 new Envelope.PageDone("r1", 2, 3, 99, 1, List.of(new RowFailure("a", "r2", "KON-5001"))),
                 new Envelope.Flow(new GateSignal.Leave(new GateId("Shop.moved", "throttle", "ada"), "r1", true)),
+                new Envelope.Transaction(new TransactionSignal.Commit(
+                        "r1.a",
+                        3,
+                        List.of(new TransactionSignal.Link(
+                                new EntityVersion("Item", "i1", 2), new EntityVersion("Item", "i2", 1))))),
+                new Envelope.Transaction(new TransactionSignal.Applied("r1.a", 4, true)),
+                new Envelope.Transaction(new TransactionSignal.Release("r1.a")),
+                new Envelope.Transaction(new TransactionSignal.Inquire("r1.a", 4)),
                 new Envelope.PageCancelled("r1", 2, 3, "ada"));
     }
 

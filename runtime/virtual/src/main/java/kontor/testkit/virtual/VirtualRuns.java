@@ -206,7 +206,7 @@ final class VirtualRuns {
         Runnable wake = shard.alive(() -> answered(run, token, asked, duration));
         if (context.hasTasks()) {
             // Pauses of slightly different lengths end in different rounds.
-            afterOthers(ROUNDS_OF_A_PAUSE + duration.getNano() % ROUNDS_OF_A_PAUSE, wake);
+            afterOthers(ROUNDS_OF_A_PAUSE + (int) (duration.toNanos() % ROUNDS_OF_A_PAUSE), wake);
         } else if (!thread.hasPausedAlone) {
             // The work that it wants to wait for may have ended since it asked.
             thread.hasPausedAlone = true;
