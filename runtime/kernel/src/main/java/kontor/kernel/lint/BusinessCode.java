@@ -124,7 +124,8 @@ public final class BusinessCode {
                                 + (rule.keepsOrder()
                                         ? "while it sleeps or waits"
                                         : "when the call fails and the run is retried")
-                                + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm");
+                                + ", other runs of its subject pass, and what it has read may be outdated. Add .exclusive(), or .parallel() where that does no harm;"
+                                + " or let the write check again, with db.tryUpdate(...) or with tx.require(...) in db.atomically(...)");
             }
             if (rule.flow().priority() != null && rule.flow().limits().isEmpty()) {
                 warnings.add(Code.PRIORITY_WITHOUT_LIMIT + " rule " + rule.name()

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the calls of one rule, or of the loading of businesses, shortest ways first. Outside {@link Bodies} it looks for
- * a {@link Reach}, inside them for words.
+ * a {@link Reach}, inside them and inside transactions for words.
  */
 final class CallWalk {
     /** A client reaches its socket in a few calls. Any large library reaches a file or a URL in many. */
@@ -28,6 +28,9 @@ final class CallWalk {
     private static final Pattern WORD =
             Pattern.compile("kontor/sdk/(Do\\.(send|next|now|in|ago|sleep|sleepUntil|each|all"
                     + "|first|undo|newId|step)|(Db|Ai|Api|Users|api/\\w+Api)\\.\\w+)");
+
+    /** The words that record no step, so that the lambda of a transaction may use them. */
+    private static final Set<String> UNRECORDED = Set.of("now", "in", "ago", "newId");
 
     /** The methods by which the JDK calls a task or a function back. */
     private static final Set<String> CALLBACKS = Set.of("run", "call", "get", "accept", "apply", "test", "compare");
@@ -102,7 +105,7 @@ final class CallWalk {
         }
         var inBody = from != null && from.inBody();
         int depth = from == null || classes.isOwn(method.key().owner()) ? 0 : from.libraryDepth() + 1;
-        var visit = List.<Object>of(method.key(), inBody);
+        var visit = List.<Object>of(method.key(), inBody, from != null && from.inTransaction());
         // Libraries know no words.
         if (depth <= (inBody ? 0 : LIBRARY_DEPTH) && depth < entered.getOrDefault(visit, Integer.MAX_VALUE)) {
             entered.put(visit, depth);
@@ -112,7 +115,7 @@ final class CallWalk {
 
     private void call(Use.Call call, Frame from) {
         var target = call.target();
-        if (from.inBody() ? isWord(target, from) : reachesOutside(target, from)) {
+        if (isMisplacedWord(target, from) || (!from.inBody() && reachesOutside(target, from))) {
             return;
         }
         if (!from.inBody()
@@ -171,7 +174,7 @@ final class CallWalk {
         if (read.isStatic()) {
             initialise(read.field().owner(), from);
         }
-        if (rule != null && followed.add(List.of(read.field(), from.inBody()))) {
+        if (rule != null && followed.add(List.of(read.field(), from.inBody(), from.inTransaction()))) {
             uses.heldBy(read.field()).stream()
                     .filter(lambda -> lambda.isKept() && !lambda.type().equals(Bodies.OPENER))
                     .forEach(lambda -> follow(lambda, from));
@@ -189,7 +192,7 @@ final class CallWalk {
     }
 
     private void follow(Use.Lambda lambda, Frame from) {
-        if (followed.add(List.of(lambda, from.inBody(), from.libraryDepth()))) {
+        if (followed.add(List.of(lambda, from.inBody(), from.inTransaction(), from.libraryDepth()))) {
             // A method reference has no lines of its own, so the place where it is written joins the way.
             var at = lambda.call().target().name().startsWith("lambda$")
                     ? from
@@ -205,8 +208,18 @@ final class CallWalk {
         }
     }
 
-    private boolean isWord(MethodKey target, Frame from) {
-        var isWord = WORD.matcher(target.owner() + "." + target.name()).matches();
+    private static boolean isWord(MethodKey target) {
+        return WORD.matcher(target.owner() + "." + target.name()).matches();
+    }
+
+    private static boolean recordsStep(MethodKey target) {
+        return target.owner().equals("kontor/sdk/Do")
+                ? target.name().equals("setting") || (isWord(target) && !UNRECORDED.contains(target.name()))
+                : isWord(target);
+    }
+
+    private boolean isMisplacedWord(MethodKey target, Frame from) {
+        var isWord = from.inBody() ? isWord(target) : from.inTransaction() && recordsStep(target);
         if (isWord) {
             var holder = target.owner().substring(target.owner().lastIndexOf('/') + 1);
             var prefix = switch (holder) {
@@ -250,6 +263,7 @@ final class CallWalk {
         var inLibrary = from.libraryDepth() > 0;
         found.putIfAbsent(
                 List.of(own.method().key(), inLibrary ? own.line() + " " + reach : call),
-                new OutsideCall(rule, reach, call, own.file(), own.line(), from.path(), inLibrary));
+                new OutsideCall(
+                        rule, reach, call, own.file(), own.line(), from.path(), inLibrary, from.inTransaction()));
     }
 }

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class CheckThenAct {
     private static final String DB = "kontor/sdk/Db";
+    private static final String TRANSACTION = DB + "$Transaction";
     private static final Set<String> WRITES = Set.of("create", "update", "upsert", "delete");
+    /** These check and write in one step. */
+    private static final Set<String> CONDITIONAL = Set.of("tryCreate", "tryUpdate");
+
     private static final Set<String> WAITS =
             Set.of("kontor/sdk/Do.sleep", "kontor/sdk/Do.sleepUntil", "kontor/sdk/Do.next", "kontor/sdk/Users.decide");
     private static final Set<String> CALLS = Set.of(
@@ -35,6 +39,9 @@ final class CheckThenAct {
     private int verbs;
     private boolean waitsSinceRead;
     private boolean waits;
+    // What the lambda of a transaction has collected. The scan passes a lambda before the call that takes it.
+    private boolean transactionWrites;
+    private boolean transactionChecks;
 
     /**
      * The lines of the read, the call and the write.
@@ -88,12 +95,16 @@ final class CheckThenAct {
 
     private void call(MethodKey key) {
         var name = key.owner() + "." + key.name();
-        if (key.owner().equals(DB)) {
-            // tryCreate checks and writes in one step.
-            if (WRITES.contains(key.name())) {
-                waits |= lines.size() == 2 && waitsSinceRead;
-                reach(2);
-            } else if (!key.name().equals("tryCreate")) {
+        if (key.owner().equals(TRANSACTION)) {
+            verbs++;
+            transactionWrites |= WRITES.contains(key.name());
+            transactionChecks |= key.descriptor().contains("/Where;");
+        } else if (key.owner().equals(DB)) {
+            if (key.name().equals("atomically")) {
+                commit();
+            } else if (WRITES.contains(key.name())) {
+                write();
+            } else if (!CONDITIONAL.contains(key.name())) {
                 waitsSinceRead = false;
                 reach(0);
             }
@@ -104,6 +115,21 @@ final class CheckThenAct {
         } else {
             follow(key);
         }
+    }
+
+    // A transaction without a condition acts on an outdated read like any other write.
+    private void commit() {
+        verbs++;
+        if (transactionWrites && !transactionChecks) {
+            write();
+        }
+        transactionWrites = false;
+        transactionChecks = false;
+    }
+
+    private void write() {
+        waits |= lines.size() == 2 && waitsSinceRead;
+        reach(2);
     }
 
     // Slack's send is a message: it cannot fail the run.

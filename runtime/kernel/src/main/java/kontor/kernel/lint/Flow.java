@@ -23,14 +23,22 @@ import java.util.Set;
 public final class Flow {
     private static final String DO = "kontor/sdk/Do";
     private static final String DB = "kontor/sdk/Db";
+    private static final Set<String> TAKING_NOUNS = Set.of(DB, DB + "$Transaction", DB + "$Committed");
     private static final String API = "kontor/sdk/api/";
     private static final Set<String> OPTIONS = Set.of("timeout", "retry");
     private static final Map<String, String> WRITES = Map.of(
-            "create", ".created",
-            "tryCreate", ".created",
-            "update", ".updated",
-            "upsert", ".updated",
-            "delete", ".deleted");
+            "create",
+            ".created",
+            "tryCreate",
+            ".created",
+            "update",
+            ".updated",
+            "tryUpdate",
+            ".updated",
+            "upsert",
+            ".updated",
+            "delete",
+            ".deleted");
 
     private final Wires wires;
     private final LinkedHashSet<Does> found = new LinkedHashSet<>();
@@ -123,7 +131,7 @@ public final class Flow {
                     // Takes no word.
                 }
             }
-        } else if (owner.equals(DB)) {
+        } else if (TAKING_NOUNS.contains(owner) && !name.equals("atomically")) {
             var noun = noun();
             if (WRITES.containsKey(name) && !noun.isEmpty()) {
                 found.add(new Does("writes", noun + WRITES.get(name)));

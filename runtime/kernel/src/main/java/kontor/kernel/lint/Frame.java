@@ -21,6 +21,13 @@ record Frame(Method method, int line, @Nullable Frame caller, boolean inBody, in
         return new Frame(method, line, caller, true, libraryDepth);
     }
 
+    /** Whether it is reached through the lambda of {@code db.atomically}. Only there does a method get a transaction. */
+    boolean inTransaction() {
+        return !inBody
+                && (method.key().descriptor().contains("Lkontor/sdk/Db$Transaction;")
+                        || (caller != null && caller.inTransaction()));
+    }
+
     /** Returns the last frame in the business's own code. */
     Frame own() {
         return libraryDepth == 0 || caller == null ? this : caller.own();

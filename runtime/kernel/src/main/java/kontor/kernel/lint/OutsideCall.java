@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call on the wrong side of a step: one that reaches the world from outside a step's body, a word inside a body,
- * or {@code secret} outside one.
+ * or {@code secret} outside one. A word inside the lambda of {@code db.atomically} is misplaced, too.
  *
  * @param rule the rule; null for constructors and static initialisers that run when the businesses are loaded
  * @param reach how it reaches the world; null for a word
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param line the line in that file; 0 if unknown
  * @param path the methods that lead to the call, the rule's first
  * @param inLibrary whether a library makes the call, perhaps only under conditions that never hold
+ * @param inTransaction whether the lambda of {@code db.atomically} makes the call
  */
 public record OutsideCall(
         @Nullable String rule,
@@ -24,8 +25,21 @@ public record OutsideCall(
         String file,
         int line,
         List<String> path,
-        boolean inLibrary) {
+        boolean inLibrary,
+        boolean inTransaction) {
     static final String SECRET = "secret";
+
+    /** Creates a call that is made outside any transaction. */
+    public OutsideCall(
+            @Nullable String rule,
+            @Nullable Reach reach,
+            String call,
+            String file,
+            int line,
+            List<String> path,
+            boolean inLibrary) {
+        this(rule, reach, call, file, line, path, inLibrary, false);
+    }
 
     public Code code() {
         return reach == null ? Code.MISPLACED_WORD : Code.CALL_OUTSIDE_STEP;
@@ -48,6 +62,9 @@ public record OutsideCall(
 
     /** Returns the consequence and the remedy. */
     public String advice() {
+        if (isWordInTransaction()) {
+            return "It fails there. Write through tx, read before the transaction, and send after it";
+        }
         if (reach == null) {
             return call.equals(SECRET)
                     ? "It fails there. Move it into step(...) or resource(...)"
@@ -60,9 +77,16 @@ public record OutsideCall(
                 + reach.place();
     }
 
+    private boolean isWordInTransaction() {
+        return inTransaction && reach == null && !call.equals(SECRET);
+    }
+
     private String what() {
         if (reach != null) {
             return reach.what() + " outside a step";
+        }
+        if (isWordInTransaction()) {
+            return "uses an SDK operation inside the lambda of db.atomically(...)";
         }
         return call.equals(SECRET) ? "reads a secret outside a step" : "uses an SDK operation inside a step's body";
     }

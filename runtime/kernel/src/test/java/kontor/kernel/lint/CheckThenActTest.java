@@ -1,6 +1,7 @@
 package kontor.kernel.lint;
 
 import static kontor.sdk.Do.*;
+import static kontor.sdk.Do.where;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -54,6 +55,29 @@ class CheckThenActTest {
         final Rule urgent = on($.Item.seen, _ -> {}).priority(5);
     }
 
+    static final class Pharmacy implements Business {
+        final Rule claimsFirst = on($.Item.seen, seen -> {
+            db.tryUpdate($.Item, seen.item(), where($.Item.stock.atLeast(1)), $.Item.stock.minus(1));
+            db.atomically(tx -> tx.update($.Item, "other", $.Item.stock.minus(1)));
+            ask();
+            db.delete($.Item, seen.item());
+        });
+        final Rule checksAgain = on($.Item.seen, seen -> {
+            db.get($.Item, seen.item());
+            ask();
+            db.tryUpdate($.Item, seen.item(), where($.Item.stock.atLeast(1)), $.Item.stock.minus(1));
+            db.atomically(tx -> {
+                tx.require($.Item, seen.item(), where($.Item.stock.is(0)));
+                tx.delete($.Item, seen.item());
+            });
+        });
+        final Rule unconditional = on($.Item.seen, seen -> {
+            db.get($.Item, seen.item());
+            ask();
+            db.atomically(tx -> tx.delete($.Item, seen.item()));
+        });
+    }
+
     private static byte[] bytes(String name) {
         try (var in = CheckThenActTest.class.getClassLoader().getResourceAsStream(name + ".class")) {
             return in == null ? null : in.readAllBytes();
@@ -74,5 +98,16 @@ class CheckThenActTest {
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.inOrderAsleep", "while it sleeps"),
                         warning -> assertThat(warning).contains("KON-1750", "Clinic.ownCode"),
                         warning -> assertThat(warning).contains("KON-1751", "Clinic.urgent"));
+    }
+
+    @Test
+    void aWriteThatChecksAgainIsNoRaceButATransactionWithoutAConditionIs() {
+        var code = new BusinessCode(
+                Warehouse.vocabularies(), List.of(Pharmacy.class, BuiltIn.class), CheckThenActTest::bytes);
+
+        assertThat(code.warnings())
+                .singleElement()
+                .asString()
+                .contains("KON-1750", "Pharmacy.unconditional", "db.tryUpdate", "tx.require");
     }
 }

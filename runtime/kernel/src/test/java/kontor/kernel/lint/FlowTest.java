@@ -63,6 +63,33 @@ class FlowTest {
     }
 
     @Test
+    void aConditionalWriteIsAWriteOfItsOwnNoun() {
+        assertThat(of(() -> db.tryUpdate(
+                        $.Task,
+                        "t",
+                        where($.Task.reason.is(db.get($.Invoice, "i").account())),
+                        $.Task.reason.clear())))
+                .containsExactly("writes Task.updated");
+    }
+
+    @Test
+    void aTransactionWritesWhatItChangesAndNotWhatItRequiresOrReturns() {
+        assertThat(of(() -> {
+                    var committed = db.atomically(tx -> {
+                        tx.require($.Invoice, "i", where($.Invoice.account.is("ada")));
+                        tx.update($.Delivery, "d", $.Delivery.error.clear());
+                        tx.require($.Payment, "p");
+                        List.of("a", "b").forEach(key -> tx.delete($.ApiKey, key));
+                    });
+                    db.update(
+                            $.Task,
+                            "t",
+                            $.Task.reason.to(committed.get($.Invoice, "i").account()));
+                }))
+                .containsExactlyInAnyOrder("writes Delivery.updated", "writes ApiKey.deleted", "writes Task.updated");
+    }
+
+    @Test
     void nestedSends() {
         assertThat(of(() -> send(
                         $.API.generateKey,

@@ -184,6 +184,31 @@ class OutsideScanTest {
     }
 
     @Test
+    void aWordInsideATransactionIsNamedUnlessItRecordsNoStep() throws ClassNotFoundException {
+        var calls = calls("""
+                static void wait(int n) { sleep(days(n)); }
+                static void nest(Db.Transaction tx) { db.atomically(inner -> {}); }
+                final Rule words = every(D, () -> { wait(1); db.atomically(tx -> {
+                    db.count(null);
+                    List.of("a").forEach(name -> setting(name));
+                    wait(1);
+                }); });
+                final Rule nested = every(D, () -> db.atomically(Yard::nest));
+                final Rule fine = every(D, () -> {
+                    db.atomically(tx -> tx.delete(null, newId() + now() + in(days(1)) + ago(days(1)) + money("1"))).version(null, "");
+                    wait(1);
+                });""");
+
+        assertThat(calls)
+                .extracting(call -> call.rule() + " " + call.call())
+                .containsExactlyInAnyOrder(
+                        "Yard.words db.count", "Yard.words setting", "Yard.words sleep", "Yard.nested db.atomically");
+        assertThat(calls)
+                .allSatisfy(call -> assertThat(call.toString())
+                        .contains("KON-1132", "inside the lambda of db.atomically(...)", "Write through tx"));
+    }
+
+    @Test
     void aResourceIsABodyAndSecretsBelongInBodies() throws ClassNotFoundException {
         assertThat(brief("""
                 interface Crm { void post(); }
