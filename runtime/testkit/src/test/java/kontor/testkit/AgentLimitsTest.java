@@ -9,6 +9,7 @@ import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.seconds;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.where;
 import static kontor.testkit.ModelTurn.answers;
 import static kontor.testkit.ModelTurn.calls;
 import static kontor.testkit.Rehearsal.rehearse;
@@ -129,6 +130,45 @@ class AgentLimitsTest {
     @ValueSource(ints = {0, 1})
     void aCallThatTakesEffectThroughADelayOrTheEventOfAWriteIsCounted(int kind) {
         rehearse(Indirect.class)
+                .scripting(grants(kind, 40).and(grants(kind, 40)).and(grants(kind, 40)), answers(new Said("Done.")))
+                .when($.Trip.ask, ASK)
+                .after(days(1))
+                .then(world ->
+                        assertThat(world.entity($.Tally, "grants").kept()).isEqualTo(40));
+    }
+
+    static final class Transacting implements Business {
+        final Rule ask = on(
+                $.Trip.ask,
+                ask -> ai.agent("You grant.")
+                        .tools($.Tally.take, $.Tally.hit)
+                        .allowing($.Tally.take, take -> Grants.fits(take.number()), "too much")
+                        .allowing($.Tally.hit, hit -> Grants.fits(hit.number()), "too much")
+                        .ask(ask.text(), Said.class));
+        final Rule conditionally = on($.Tally.take, take -> {
+            var request = db.upsert($.Tally, "request-" + newId(), $.Tally.kept.to(0L));
+            db.tryUpdate($.Tally, request.id(), where($.Tally.kept.is(0L)), $.Tally.kept.to((long) take.number()));
+            return new Tally.Taken(0);
+        });
+        final Rule atomically = on($.Tally.hit, hit -> {
+            var request = db.upsert($.Tally, "request-" + newId(), $.Tally.kept.to(0L));
+            db.atomically(tx -> {
+                tx.upsert($.Tally, "note-" + newId(), $.Tally.kept.to(0L));
+                tx.update($.Tally, request.id(), $.Tally.kept.plus(hit.number()));
+            });
+        });
+        final Rule requested = on($.Tally.updated, tally -> {
+            if (!tally.id().equals("grants")) {
+                sleep(seconds(2));
+                Grants.grant(tally.kept());
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aCallThatTakesEffectThroughTheEventOfAConditionalWriteOrATransactionIsCounted(int kind) {
+        rehearse(Transacting.class)
                 .scripting(grants(kind, 40).and(grants(kind, 40)).and(grants(kind, 40)), answers(new Said("Done.")))
                 .when($.Trip.ask, ASK)
                 .after(days(1))

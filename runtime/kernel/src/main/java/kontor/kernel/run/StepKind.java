@@ -2,8 +2,10 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import org.jetbrains.annotations.ApiStatus;
@@ -105,7 +107,7 @@ public enum StepKind {
         VALUE,
         /** A condition as {@code where}, and a list of {@code changes}. */
         CONDITIONAL_CHANGES,
-        /** A list of {@link kontor.kernel.entity.TransactionPart}. */
+        /** A list of {@link TransactionPart}. */
         TRANSACTION
     }
 
@@ -190,6 +192,27 @@ public enum StepKind {
     @ApiStatus.Internal
     public boolean writesBeforeItsRecord() {
         return repeated == Repeated.IF_REFUSED && !callsOutside() && this != TRANSACTION;
+    }
+
+    /** Whether the step writes only if conditions hold, so that concurrent runs compete for it. */
+    @ApiStatus.Internal
+    public boolean isConditional() {
+        return this == TRY_UPDATE || this == TRANSACTION;
+    }
+
+    /** Returns the entities that a step of this kind asks to change, each as {@code Noun/id}. An erased transaction has none. */
+    @ApiStatus.Internal
+    public List<String> written(String target, JsonNode request) {
+        return switch (this) {
+            case CREATE, UPSERT, UPDATE, DELETE, TRY_UPDATE, WRITE -> List.of(target);
+            case TRANSACTION ->
+                TransactionPart.in(request).stream()
+                        .filter(part -> part.kind() != TransactionPart.Kind.REQUIRE)
+                        .map(part -> part.noun() + "/" + part.id())
+                        .distinct()
+                        .toList();
+            default -> List.of();
+        };
     }
 
     /** Whether the step may change something beyond its own run. */

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import kontor.kernel.entity.Triggers;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -34,8 +33,6 @@ final class SentMessages {
     private static final Backoff BACKOFF = Backoff.ofMillis(5, 320);
     private static final Duration DISPATCH = Duration.ofSeconds(5);
     private static final int MAX_FOLLOWED = 50;
-    private static final Set<StepKind> WRITES =
-            Set.of(StepKind.CREATE, StepKind.UPSERT, StepKind.UPDATE, StepKind.DELETE);
 
     private final RunHost host;
     private final Steps steps;
@@ -163,8 +160,10 @@ final class SentMessages {
                 leads.add(new Lead(Message.RUNS, run.id() + "." + step.index(), lead.followsWrite || hasWritten));
             } else if (StepKind.SEND.is(step) && progress == Progress.DONE) {
                 progress = hasWritten ? progress : Progress.DEFERRED;
-            } else if (WRITES.contains(StepKind.of(step)) && step.outcome() instanceof Outcome.Done) {
-                eventsOf(run, step).forEach(id -> leads.add(new Lead(Message.DB, id, true)));
+            } else if (step.outcome() instanceof Outcome.Done) {
+                written(step).stream()
+                        .flatMap(entity -> eventsOf(run, step, entity).stream())
+                        .forEach(id -> leads.add(new Lead(Message.DB, id, true)));
             }
         }
         return progress;
@@ -180,9 +179,9 @@ final class SentMessages {
     }
 
     /** Returns the ids that the messages of a write would have, as far as rules listen to them. */
-    private List<String> eventsOf(RunRecord run, StepRecord write) {
+    private List<String> eventsOf(RunRecord run, StepRecord write, String entity) {
         var model = steps.code();
-        var target = write.target().split("/", 2);
+        var target = entity.split("/", 2);
         var noun = model.noun(target[0]);
         var types = noun == null ? List.<String>of() : Triggers.heard(model, noun);
         if (noun == null || target.length < 2 || types.isEmpty()) {
@@ -215,8 +214,13 @@ final class SentMessages {
 
     // The task of an approval is not yet the effect that is approved.
     private static boolean hasWritten(StepRecord step) {
+        var targets = StepKind.TRANSACTION.is(step) ? written(step) : List.of(step.target());
         return step.outcome() instanceof Outcome.Done
                 && (StepKind.ASK.is(step) || StepKind.of(step).repeated() == StepKind.Repeated.IF_REFUSED)
-                && !step.target().startsWith($.Task.name() + "/");
+                && targets.stream().anyMatch(target -> !target.startsWith($.Task.name() + "/"));
+    }
+
+    private static List<String> written(StepRecord step) {
+        return StepKind.of(step).written(step.target(), step.request());
     }
 }
