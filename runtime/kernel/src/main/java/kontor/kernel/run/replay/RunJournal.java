@@ -21,6 +21,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.Doubts;
+import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
@@ -576,9 +577,10 @@ public final class RunJournal {
         endOfRecord();
         // A refused last step is retried, not replayed. A refusal that the author caught and continued after stays
         // recorded.
-        var failed = end instanceof End.Threw
+        var failed = end instanceof End.Threw threw
                 && !unrecordedSteps.isEmpty()
-                && unrecordedSteps.getLast().outcome() instanceof Refused;
+                && unrecordedSteps.getLast().outcome() instanceof Refused
+                && !keepsRefusal(unrecordedSteps.getLast(), threw);
         if (failed) {
             unrecordedSteps.removeLast();
         }
@@ -588,5 +590,13 @@ public final class RunJournal {
         }
         host.finish(take(), end);
         throw new IllegalStateException("a finished run continued");
+    }
+
+    // Losing a race is an ordinary end of these steps. No automatic retry follows, and without the record a backtest
+    // would have to decide the race again.
+    private boolean keepsRefusal(StepRecord step, End.Threw end) {
+        return StepKind.of(step).isConditional()
+                && Refusals.areFinal(end.code(), false)
+                && !compensations.isCompensating();
     }
 }
