@@ -12,7 +12,7 @@ public interface Precedent {
     /** Reports a step that has no recorded outcome, before it is carried out. */
     default void begins(int index, StepKind kind, String target, JsonNode request, String hash) {}
 
-    /** Returns the outcome of the read or write that has begun. The action carries it out. */
+    /** Returns the outcome of the read or write that has begun. The action carries it out; a write that it has done cannot be taken back. */
     default Outcome outcome(Supplier<Outcome> action) {
         return action.get();
     }

@@ -134,7 +134,7 @@ public final class Backtest {
                 .forEach(rule -> contents.add(new ShardEvent.Paused(rule, true)));
         var copy = new Copy(
                 release,
-                new StartingRows(past, model, since, recording::written),
+                new StartingRows(past, model, since, recording::written, carried.committing()),
                 new CopyFiles(production.files(), true),
                 contents,
                 carried.kept(),

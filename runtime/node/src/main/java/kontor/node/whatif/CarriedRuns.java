@@ -148,6 +148,16 @@ final class CarriedRuns {
         return Objects.requireNonNull(recorded.get(run));
     }
 
+    /** Returns the transactions that were decided when the copy begins, and that their runs may still be waiting to see applied. */
+    List<StepRecord> committing() {
+        return recorded.values().stream()
+                .map(open -> rewound(open).steps())
+                .filter(steps -> !steps.isEmpty())
+                .map(List::getLast)
+                .filter(StepKind.TRANSACTION::is)
+                .toList();
+    }
+
     /** The runs that no available code can continue. */
     List<OpenRun> leftOut() {
         return leftOut;

@@ -18,6 +18,7 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
@@ -165,11 +166,19 @@ final class Comparison implements Copy.Script {
                 || twin.steps().stream().anyMatch(step -> step.hash().equals(Erased.HASH));
     }
 
+    private void noteErasure(OpenRun twin) {
+        if (twin.steps().stream()
+                .anyMatch(step -> StepKind.TRANSACTION.is(step) && step.hash().equals(Erased.HASH))) {
+            findings.erased(twin.run().id());
+        }
+    }
+
     private Trace follow(RunRecord run, Message message, @Nullable OpenRun twin, Standing standing) {
         runs++;
         var trace = new Trace(this, run, rules.of(run, message), twin, standing);
         traces.put(run.id(), trace);
         if (twin != null) {
+            noteErasure(twin);
             twin.run().operations().stream()
                     .filter(one -> !one.at().isBefore(since))
                     .forEach(one -> actions.add(new Action(one.at(), run.id(), one.asked())));
@@ -206,6 +215,15 @@ final class Comparison implements Copy.Script {
         // The write may cross no edge any more.
         if (cause != null && step.writes() && standing.isAffected() && standing.doubt() == null) {
             expected.put(cause, new Omission(rule, standing.isGuess()));
+        }
+    }
+
+    /** Lets a write wait. The copy may rest meanwhile, and must not take the runs of this cause as omitted. */
+    void postponing(String cause, Runnable wait) {
+        var omission = expected.remove(cause);
+        wait.run();
+        if (omission != null) {
+            expected.put(cause, omission);
         }
     }
 
@@ -266,6 +284,7 @@ final class Comparison implements Copy.Script {
                 ? asked.rule()
                 : twin.run().rule();
         findings.reach(twin.run().type());
+        noteErasure(twin);
         for (var step : twin.steps()) {
             findings.differs(rule, step.startedAt(), Step.of(step), null, asked.isGuess());
             omit(Recording.cause(twin.run().id(), step.index()), new Omission(rule, asked.isGuess()));
@@ -279,6 +298,7 @@ final class Comparison implements Copy.Script {
 
     /** Takes a recorded run, and the runs that it has caused, as not reproduced. */
     void lose(OpenRun twin, Reason reason) {
+        noteErasure(twin);
         findings.notReproduced(
                 rules.of(twin.run(), twin.message()),
                 reason,

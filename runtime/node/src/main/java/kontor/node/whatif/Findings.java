@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Difference;
@@ -29,6 +30,7 @@ final class Findings {
     private final Set<String> sent = new HashSet<>();
     private final Map<Row, Reason> doubtful = new HashMap<>();
     private final Set<Row> madeUp = new HashSet<>();
+    private final Set<String> erased = new HashSet<>();
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<LocalDate, Long> days = new TreeMap<>();
     private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
@@ -58,14 +60,18 @@ final class Findings {
     /** Notes that a step is added, removed or changed because of the edit. */
     void differs(String rule, Instant at, @Nullable Step was, @Nullable Step wouldBe, boolean isGuess) {
         var step = wouldBe == null ? Objects.requireNonNull(was) : wouldBe;
-        if (step.writes()) {
-            var row = step.row();
-            if (isGuess) {
-                guessed(row);
-            }
-            reached.putIfAbsent(row, new Reach(rule, at));
-            nouns.add(row.noun());
-        } else if (step.sends()) {
+        // A changed transaction may write other entities than it did.
+        Stream.of(was, wouldBe)
+                .filter(Objects::nonNull)
+                .flatMap(one -> one.written().stream())
+                .forEach(row -> {
+                    if (isGuess) {
+                        guessed(row);
+                    }
+                    reached.putIfAbsent(row, new Reach(rule, at));
+                    nouns.add(row.noun());
+                });
+        if (step.sends()) {
             sent.add(step.target());
             if (isGuess) {
                 guessed.add(step.target());
@@ -109,11 +115,10 @@ final class Findings {
         return sent.contains(type) || (dot > 0 && nouns.contains(type.substring(0, dot)));
     }
 
-    /** Whether the edit has reached the entity or the rows that a step reads or writes. */
+    /** Whether the edit has reached an entity or the rows that a step reads or writes. */
     boolean hasReached(Step step) {
-        return (step.writes() || step.readsEntity())
-                ? reached.containsKey(step.row())
-                : step.readsRows() && nouns.contains(step.target());
+        return step.entities().stream().anyMatch(reached::containsKey)
+                || (step.readsRows() && nouns.contains(step.target()));
     }
 
     Map<Row, Reach> reached() {
@@ -122,9 +127,17 @@ final class Findings {
 
     /** Notes that a step has happened on one side only, and not because of the edit. */
     void doubt(Step step, Reason reason) {
-        if (step.writes()) {
-            doubtful.putIfAbsent(step.row(), reason);
-        }
+        step.written().forEach(row -> doubtful.putIfAbsent(row, reason));
+    }
+
+    /** Notes a recorded run whose transactions no longer name their entities. */
+    void erased(String run) {
+        erased.add(run);
+    }
+
+    /** The runs whose writes only the histories of the entities still show. */
+    Set<String> erased() {
+        return erased;
     }
 
     /** Returns the reason why an entity of the copy cannot be trusted; null if it can. */
@@ -146,8 +159,9 @@ final class Findings {
 
     /** Whether the outcome of a step in the copy may rest on an answer that another run has assumed. */
     boolean mayGetGuess(Step step) {
-        if (step.writes() || step.readsEntity()) {
-            return madeUp.contains(step.row());
+        var entities = step.entities();
+        if (!entities.isEmpty()) {
+            return entities.stream().anyMatch(madeUp::contains);
         }
         return guessed.contains(step.startsRows() && !step.readsRows() ? EachPage.TYPE : step.target());
     }

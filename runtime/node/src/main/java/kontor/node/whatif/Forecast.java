@@ -78,7 +78,7 @@ public final class Forecast implements Copy.Script {
                 .forEach((rule, count) -> notes.add(rule + ": no code can continue " + count + " of its runs"));
         this.copy = new Copy(
                 release,
-                new StartingRows(past, model, null, _ -> List.of()),
+                new StartingRows(past, model, null, _ -> List.of(), carried.committing()),
                 new CopyFiles(production.files(), false),
                 contents,
                 carried.kept(),

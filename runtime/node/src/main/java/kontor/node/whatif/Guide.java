@@ -1,5 +1,7 @@
 package kontor.node.whatif;
 
+import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.StepRecord;
@@ -15,8 +17,13 @@ interface Guide {
         return null;
     }
 
-    /** Returns the outcome of the current step, which reads or writes. The action carries it out in the copy. */
-    default Outcome outcome(Supplier<Outcome> action) {
+    /**
+     * Returns the outcome of the current step, which reads or writes.
+     *
+     * @param action carries it out in the copy
+     * @param delay holds the run for some time, while other runs go on
+     */
+    default Outcome outcome(Supplier<Outcome> action, Consumer<Duration> delay) {
         return action.get();
     }
 

@@ -1,6 +1,7 @@
 package kontor.node.whatif;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ final class Pairing {
         return pairs.get(index);
     }
 
-    /** Pairs a step with the first recorded one that asks for the same, or else with the first that has its target. */
+    /** Pairs a step with the first recorded one that asks for the same, or else with the first that has its target or one of its entities. */
     Pair pair(Step step) {
         var same = take(one -> one.hash().equals(step.hash())
                 || (isAlike(Step.of(one), step) && Equivalence.test(one.request(), step.request())));
@@ -65,7 +66,8 @@ final class Pairing {
     private static boolean isAlike(Step recorded, Step step) {
         return recorded.kind() == step.kind()
                 && recorded.target().equals(step.target())
-                && recorded.template().equals(step.template());
+                && recorded.template().equals(step.template())
+                && (step.kind() != StepKind.TRANSACTION || !Collections.disjoint(recorded.entities(), step.entities()));
     }
 
     /** Whether a recorded wait before this step has no partner. */

@@ -95,8 +95,7 @@ final class Recording implements AutoCloseable {
         releases.add(run.release().id());
         whole.steps().stream()
                 .map(Step::of)
-                .filter(Step::writes)
-                .map(Step::row)
+                .flatMap(step -> step.written().stream())
                 .forEach(row -> written.computeIfAbsent(row.noun(), _ -> new HashSet<>())
                         .add(row.id()));
         var steps = whole.steps().stream()
@@ -126,7 +125,12 @@ final class Recording implements AutoCloseable {
     }
 
     private String key(String cause, Message message, RunRecord run) {
-        return cause + message.type() + APART + (run.row() == null ? model.firstNameOf(run.rule()) : run.row());
+        return key(cause, message) + (run.row() == null ? model.firstNameOf(run.rule()) : run.row());
+    }
+
+    // One transaction causes messages of the same type about several entities.
+    private static String key(String cause, Message message) {
+        return cause + message.type() + APART + (message.source().equals(Message.DB) ? message.subject() + APART : "");
     }
 
     /** Takes the recorded run that corresponds to one of the copy; null if there is none. */
@@ -138,7 +142,7 @@ final class Recording implements AutoCloseable {
 
     /** Takes the runs that are left of a message. */
     List<OpenRun> takeAll(String cause, Message message) {
-        return takeAll(cause + message.type() + APART);
+        return takeAll(key(cause, message));
     }
 
     /** Takes the runs that are left of a cause. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -81,7 +82,7 @@ final class RowComparison {
             return;
         }
         var title = noun.name() + " " + row.id();
-        var doubt = findings.doubtAbout(row);
+        var doubt = hasErasedWriter(noun, row.id()) ? Reason.FORGOTTEN : findings.doubtAbout(row);
         if (doubt != null) {
             findings.notReproduced(reach.rule(), doubt, title);
             return;
@@ -138,13 +139,27 @@ final class RowComparison {
         return isTouched(noun, row.id(), reached) ? Correction.Caveat.CHANGED : Correction.Caveat.NONE;
     }
 
+    private boolean hasErasedWriter(NounModel noun, String id) {
+        return !findings.erased().isEmpty()
+                && hasEvent(
+                        noun,
+                        id,
+                        event -> findings.erased().contains(event.key().run()));
+    }
+
     private boolean isTouched(NounModel noun, String id, Instant reached) {
+        return hasEvent(
+                noun,
+                id,
+                event -> !event.time().isBefore(until)
+                        || (isByHand(event) && !event.time().isBefore(reached)));
+    }
+
+    private boolean hasEvent(NounModel noun, String id, Predicate<EntityEvent> test) {
         for (var page = past.history(noun.firstName(), id, 0);
                 !page.isEmpty();
                 page = past.history(noun.firstName(), id, page.getLast().version())) {
-            if (page.stream()
-                    .anyMatch(event -> !event.time().isBefore(until)
-                            || (isByHand(event) && !event.time().isBefore(reached)))) {
+            if (page.stream().anyMatch(test)) {
                 return true;
             }
         }

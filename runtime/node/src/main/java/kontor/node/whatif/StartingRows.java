@@ -1,8 +1,10 @@
 package kontor.node.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -12,17 +14,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Past;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.testkit.memory.Origin;
@@ -44,14 +51,59 @@ final class StartingRows implements Origin {
     private final @Nullable Instant at;
     private final Function<String, Collection<String>> writtenSince;
     private final Map<String, Set<JsonNode>> loaded = new HashMap<>();
+    private final Map<Row, Decided> decided = new HashMap<>();
     private @Nullable RuntimeException failure;
 
-    /** Reads the entities before a time. Those that were written since may have matched a condition that they do not match today. */
-    StartingRows(Past past, Model model, @Nullable Instant at, Function<String, Collection<String>> writtenSince) {
+    /** A change that a transaction has committed at a time, and that the entity may not have written yet. */
+    private record Decided(CommittedEntity change, Instant at) {}
+
+    /**
+     * Reads the entities before a time. Those that were written since may have matched a condition that they do not match today.
+     *
+     * @param committing the transactions that count as done, although some of their entities may still be reserved
+     */
+    StartingRows(
+            Past past,
+            Model model,
+            @Nullable Instant at,
+            Function<String, Collection<String>> writtenSince,
+            List<StepRecord> committing) {
         this.past = past;
         this.model = model;
         this.at = at;
         this.writtenSince = writtenSince;
+        committing.forEach(this::add);
+    }
+
+    private void add(StepRecord transaction) {
+        if (transaction.outcome() instanceof Outcome.Done(var answer)) {
+            for (var change : CommittedEntity.in(answer)) {
+                var noun = model.noun(change.noun());
+                if (noun != null && change.changed()) {
+                    decided.merge(
+                            new Row(noun.name(), change.id()),
+                            new Decided(change, Objects.requireNonNull(transaction.endedAt())),
+                            BinaryOperator.maxBy(
+                                    Comparator.comparingLong(one -> one.change().version())));
+                }
+            }
+        }
+    }
+
+    /** Returns an entity with the change that was decided for it, if it does not have that yet. */
+    private EntityState completed(Row row, EntityState stored) {
+        var last = decided.get(row);
+        if (last == null || last.change().version() <= stored.version()) {
+            return stored;
+        }
+        var state = last.change().state() instanceof ObjectNode fields ? fields : null;
+        return new EntityState(
+                last.change().version(),
+                stored.exists() ? stored.createdAt() : last.at(),
+                last.at(),
+                state == null,
+                state == null ? stored.state() : state,
+                stored.hash());
     }
 
     /** Returns an entity with the fields that its noun has in the copy. */
@@ -78,7 +130,7 @@ final class StartingRows implements Origin {
         if (absent.contains(row)) {
             return EntityState.NONE;
         }
-        var entity = read(() -> normal(noun, past.entity(noun.firstName(), id, at)), EntityState.NONE);
+        var entity = read(() -> normal(noun, completed(row, past.entity(noun.firstName(), id, at))), EntityState.NONE);
         if (entity.version() == 0 && absent.add(row) && absent.size() > MAX_ABSENT) {
             absent.removeFirst();
         }
@@ -94,14 +146,19 @@ final class StartingRows implements Origin {
             return;
         }
         if (conditions.size() == 1) {
-            writtenSince.apply(name).forEach(id -> rows.accept(new Store.EntityRow(id, entity(name, id))));
+            var reserved = decided.keySet().stream()
+                    .filter(row -> row.noun().equals(name))
+                    .map(Row::id);
+            Stream.concat(writtenSince.apply(name).stream(), reserved)
+                    .forEach(id -> rows.accept(new Store.EntityRow(id, entity(name, id))));
         }
         var noun = noun(name);
         read(
                         () -> Inventory.paged(cursor -> past.rows(noun.firstName(), condition, at, cursor))
                                 .toList(),
                         List.<Store.EntityRow>of())
-                .forEach(row -> rows.accept(new Store.EntityRow(row.id(), normal(noun, row.entity()))));
+                .forEach(row -> rows.accept(new Store.EntityRow(
+                        row.id(), normal(noun, completed(new Row(name, row.id()), row.entity())))));
     }
 
     @Override

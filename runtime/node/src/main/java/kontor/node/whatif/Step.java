@@ -1,7 +1,9 @@
 package kontor.node.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Set;
+import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 
@@ -24,16 +26,24 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
     }
 
     boolean writes() {
-        return switch (kind) {
-            case CREATE, UPSERT, UPDATE, DELETE, WRITE -> true;
-            default -> false;
-        };
+        return !written().isEmpty();
     }
 
-    boolean readsEntity() {
+    /** The entities that the step asks to change. */
+    List<Row> written() {
+        return kind.written(target, request).stream().map(Row::of).toList();
+    }
+
+    /** The entities that the step reads, tests or changes by their ids. Each of them may decide its outcome. */
+    List<Row> entities() {
         return switch (kind) {
-            case GET, FIND, CREATED_AT, ROW -> true;
-            default -> false;
+            case GET, FIND, CREATED_AT, ROW -> List.of(Row.of(target));
+            case TRANSACTION ->
+                TransactionPart.in(request).stream()
+                        .map(part -> new Row(part.noun(), part.id()))
+                        .distinct()
+                        .toList();
+            default -> written();
         };
     }
 
@@ -80,12 +90,6 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
     /** Whether a model answers the step. */
     boolean asksModel() {
         return isCall() && target.startsWith("ai.");
-    }
-
-    /** The entity of a step that reads or writes one. */
-    Row row() {
-        int slash = target.indexOf('/');
-        return new Row(target.substring(0, slash), target.substring(slash + 1));
     }
 
     /** The template of a mail, or else its subject. Empty for other steps. */

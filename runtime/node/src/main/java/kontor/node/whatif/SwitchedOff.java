@@ -3,9 +3,11 @@ package kontor.node.whatif;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.message.Message;
@@ -89,13 +91,15 @@ final class SwitchedOff implements Outside {
     private final class Attempt implements Outside, Precedent {
         private final Guide guide;
         private @Nullable Step step;
+        private Consumer<Duration> delay = _ -> {};
 
         Attempt(Guide guide) {
             this.guide = guide;
         }
 
         @Override
-        public Precedent precedent() {
+        public Precedent precedent(Consumer<Duration> delay) {
+            this.delay = delay;
             return this;
         }
 
@@ -118,7 +122,8 @@ final class SwitchedOff implements Outside {
                         case EMBED, FORGET -> Outcome::done;
                         case SEARCH -> this::nothingFound;
                         default -> current.makesFileOrLink() ? () -> assumed(action) : action;
-                    });
+                    },
+                    delay);
         }
 
         // Production would give another id or address.

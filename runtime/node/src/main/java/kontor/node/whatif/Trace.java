@@ -1,10 +1,13 @@
 package kontor.node.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kontor.kernel.flow.MergedRun;
 import kontor.kernel.guard.Fence;
 import kontor.kernel.message.Outcome;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * another step does so because of its code.
  */
 final class Trace implements Guide {
+    /** Longer than a race for an entity lasts, and too short to move other work noticeably. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
     private final Comparison comparison;
     private final Findings findings;
     private final RunRecord run;
@@ -95,14 +101,17 @@ final class Trace implements Guide {
         if (recorded == null && twin != null && MergedRun.isResult(twin.run().result())) {
             groupingDiffers();
         }
-        if (!pair.isSame()) {
+        if (!pair.isSame() && recorded != null && hasLost(recorded)) {
+            // Its entities differ only if it wins this time.
+            var _ = isDifference(false);
+        } else if (!pair.isSame()) {
             deviates(recorded == null ? null : Step.of(recorded), step);
         }
         if ((step.waits() && !pair.isSame()) || (recorded != null && pairing.hasSkippedWait(recorded))) {
             standing = standing.isAffected() ? standing.shifted() : standing;
         }
-        if (step.writes() && standing.isGuess()) {
-            findings.guessed(step.row());
+        if (standing.isGuess()) {
+            step.written().forEach(findings::guessed);
         }
         if (step.writes() || step.sends() || step.startsRows()) {
             comparison.link(run.id(), rule, step, recorded, caused(pair));
@@ -127,8 +136,8 @@ final class Trace implements Guide {
         if (isDifference(was == null)) {
             findings.differs(rule, comparison.now(), was, wouldBe, standing.isGuess());
         } else {
-            findings.doubt(
-                    wouldBe == null ? Objects.requireNonNull(was) : wouldBe, Objects.requireNonNull(standing.doubt()));
+            var reason = Objects.requireNonNull(standing.doubt());
+            Stream.of(was, wouldBe).filter(Objects::nonNull).forEach(step -> findings.doubt(step, reason));
         }
     }
 
@@ -162,6 +171,10 @@ final class Trace implements Guide {
 
     private void groupingDiffers() {
         inputDiffers(comparison.explainsGrouping(run, twin));
+    }
+
+    private static boolean hasLost(StepRecord step) {
+        return StepKind.of(step).isConditional() && step.outcome() instanceof Outcome.Refused;
     }
 
     @Override
@@ -215,18 +228,44 @@ final class Trace implements Guide {
     }
 
     @Override
-    public Outcome outcome(Supplier<Outcome> action) {
+    public Outcome outcome(Supplier<Outcome> action, Consumer<Duration> delay) {
+        var recorded = current == null ? null : current.recorded();
+        return outcome(
+                recorded != null && StepKind.of(recorded).isConditional()
+                        ? () -> racing(recorded, action, delay)
+                        : action);
+    }
+
+    // The copy takes runs in the order of their messages. That alone must not make a write win a race that it has lost
+    // in production, or lose one that it has won.
+    private Outcome racing(StepRecord recorded, Supplier<Outcome> action, Consumer<Duration> delay) {
+        var early =
+                Duration.between(comparison.now(), Objects.requireNonNullElse(recorded.endedAt(), comparison.now()));
+        if (!early.isPositive() || standing.isShifted()) {
+            return action.get();
+        }
+        if (!hasLost(recorded) && action.get() instanceof Outcome.Done won) {
+            return won;
+        }
+        comparison.postponing(
+                Recording.cause(run.id(), recorded.index()),
+                () -> delay.accept(early.compareTo(MAX_DELAY) < 0 ? early : MAX_DELAY));
+        return action.get();
+    }
+
+    private Outcome outcome(Supplier<Outcome> action) {
         var recorded = current == null ? null : current.sameOutcome();
         if (current != null && recorded == null && current.step().kind() == StepKind.SETTING) {
             recorded = comparison.setting(current.step().target());
         }
-        if (current == null || recorded == null) {
-            if (current != null) {
-                passGuessOn(current.step());
-            }
+        if (current == null) {
             return action.get();
         }
         var step = current.step();
+        if (recorded == null) {
+            passGuessOn(step);
+            return spreading(current, action.get());
+        }
         if (step.makesFile()) {
             skipsBody(false);
         }
@@ -237,15 +276,30 @@ final class Trace implements Guide {
                 passGuessOn(step);
                 inputDiffers(step.kind() != StepKind.PAYLOADS || comparison.explainsGrouping(run, twin));
             }
-            return own;
+            return spreading(current, own);
         }
-        if (step.readsEntity() || step.readsRows() || step.writes()) {
+        if (step.readsRows() || !step.entities().isEmpty()) {
             passGuessOn(step);
         }
         if (step.writes() && recorded instanceof Outcome.Done && action.get() instanceof Outcome.Refused) {
             findings.doubt(step, Reason.RACE);
         }
         return recorded;
+    }
+
+    /** One entity can decide whether a transaction commits. Its difference, guess or doubt then spreads to all that the transaction writes. */
+    private Outcome spreading(Pair pair, Outcome own) {
+        var step = pair.step();
+        var hadCommitted = pair.recorded() != null && pair.recorded().outcome() instanceof Outcome.Done;
+        if (step.kind().isConditional() && hadCommitted != own instanceof Outcome.Done) {
+            step.entities().stream()
+                    .map(findings::doubtAbout)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .ifPresent(reason -> findings.doubt(step, reason));
+            deviates(pair.recorded() == null ? null : Step.of(pair.recorded()), step);
+        }
+        return own;
     }
 
     private void passGuessOn(Step step) {

@@ -1,6 +1,8 @@
 package kontor.testkit.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.function.Consumer;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Precedent;
@@ -32,6 +34,11 @@ public interface Outside {
     /** The run that such an attempt follows. */
     default Precedent precedent() {
         return Precedent.NONE;
+    }
+
+    /** The same, for a precedent that may hold the attempt for some virtual time while other runs go on. */
+    default Precedent precedent(Consumer<Duration> delay) {
+        return precedent();
     }
 
     /** Returns a new run, or the same with the id and the start of a run that has really happened. */

@@ -80,6 +80,9 @@ final class RunThread {
 
         record Pause(Duration duration) implements Request {}
 
+        /** Waits for the clock, whereas a pause may end as soon as other work has had its turn. */
+        record Delay(Duration duration) implements Request {}
+
         record Entity(EntityRequest request) implements Request {}
 
         record Prepare(List<EntityRequest> requests) implements Request {}

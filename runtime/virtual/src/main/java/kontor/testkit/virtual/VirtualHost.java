@@ -71,7 +71,7 @@ final class VirtualHost implements RunHost {
 
     @Override
     public Precedent precedent() {
-        return thread.outside.precedent();
+        return thread.outside.precedent(duration -> thread.ask(new Request.Delay(duration)));
     }
 
     @Override

@@ -185,6 +185,8 @@ final class VirtualRuns {
             }
             case Request.Reply(var step, var patient) -> reply(thread, step, patient);
             case Request.Pause(var duration) -> pause(thread, duration);
+            case Request.Delay(var duration) ->
+                context.timers.at(context.now().plus(duration), waking(thread, duration));
             case Request.Entity(var request) -> entity(thread, request);
             case Request.Prepare(var requests) -> prepare(thread, requests);
             case Request.Transact(var progress, var move) ->
@@ -199,11 +201,15 @@ final class VirtualRuns {
     }
 
     // Work takes no virtual time, so a rehearsal must not depend on time passing while there is any.
-    private void pause(RunThread thread, Duration duration) {
+    private Runnable waking(RunThread thread, Duration duration) {
         var run = thread.run;
         long token = thread.token;
         long asked = thread.asked;
-        Runnable wake = shard.alive(() -> answered(run, token, asked, duration));
+        return shard.alive(() -> answered(run, token, asked, duration));
+    }
+
+    private void pause(RunThread thread, Duration duration) {
+        var wake = waking(thread, duration);
         if (context.hasTasks()) {
             // Pauses of slightly different lengths end in different rounds.
             afterOthers(ROUNDS_OF_A_PAUSE + duration.getNano() % ROUNDS_OF_A_PAUSE, wake);
