@@ -22,6 +22,7 @@ final class Club {
             "@Subject String member, @Personal String name, String key, String tag, String note";
     private static final Sources ORIGINAL = Sources.of("club", BUSINESS)
             .type("club.Ledger", "@Noun public record Ledger(String id, List<String> entries) {}")
+            .type("club.Card", "@Noun public record Card(String id, @Nullable String holder, List<String> stamps) {}")
             .type("club.Member", """
                     @Noun public record Member(String id, @Personal String name) {
                         @Verb public record First(JOB) {}
@@ -44,6 +45,21 @@ final class Club {
 
                         public void book(String ledger, String entry) {
                             db.upsert($.Ledger, ledger, $.Ledger.entries.append(entry));
+                        }
+                        public List<String> transact(String ledger, String entry, String member, String stamp) {
+                            return db.atomically(tx -> {
+                                tx.require($.Member, member);
+                                tx.upsert($.Ledger, ledger, $.Ledger.entries.append(entry));
+                                tx.upsert($.Ledger, REGISTER, $.Ledger.entries.append(stamp));
+                                tx.upsert($.Card, member, $.Card.holder.to(member), $.Card.stamps.append(stamp));
+                                tx.require($.Card, member, where($.Card.holder.is(member)));
+                            }).get($.Card, member).stamps();
+                        }
+                        public void issueCard(String member) {
+                            db.upsert($.Card, member, $.Card.holder.to(member));
+                        }
+                        public void stampIfHeld(String member, String holder, String stamp) {
+                            db.tryUpdate($.Card, member, where($.Card.holder.is(holder)), $.Card.stamps.append(stamp));
                         }
                         public String nameOf(String member) {
                             return db.get($.Member, member).name();
@@ -68,6 +84,14 @@ final class Club {
             .edit("String name)", "@Was(\"name\") String fullName)")
             .edit("member).name()", "member).fullName()")
             .edit("row.name()", "row.fullName()")
+            .edit("$.Card", "$.Badge")
+            .edit("club/Card", "club/Badge")
+            .edit("public record Card(", "@Was(\"Card\") public record Badge(")
+            .edit(
+                    "@Nullable String holder, List<String> stamps",
+                    "@Was(\"holder\") @Nullable String owner, @Was(\"stamps\") List<String> marks")
+            .edit(".holder.", ".owner.")
+            .edit(".stamps", ".marks")
             .edit("public record First", "@Was(\"first\") public record Earliest")
             .edit("Patron.first", "Patron.earliest")
             .edit("final Rule second", "@Was(\"second\") final Rule middle");

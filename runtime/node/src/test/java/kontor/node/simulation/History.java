@@ -23,6 +23,9 @@ final class History implements AutoCloseable {
     /** The persons. A person's names are words that occur nowhere else. */
     static final List<String> MEMBERS = List.of("ann", "bob", "cyd", "dee");
 
+    /** The key of the messages that are sent neither in crowds nor as edits. Their reservations are transactions. */
+    static final String RARE_KEY = "k1";
+
     private static final List<List<String>> PATTERNS = List.of(
             List.of(), List.of(), List.of("Member.*"), List.of("Member.first", "Member.third", "Member.updated"));
     private static final int MAX_FORGOTTEN = 2;
@@ -117,7 +120,7 @@ final class History implements AutoCloseable {
             case 15, 16, 17 -> edits();
             case 18, 19, 20 -> crowd();
             case 21 -> pause(random.nextBoolean());
-            default -> send(member(), "k" + random.nextInt(2), verb());
+            default -> send(member(), random.nextInt(2) == 0 ? "k0" : RARE_KEY, verb());
         }
     }
 

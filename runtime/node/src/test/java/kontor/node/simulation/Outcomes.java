@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Message;
-import kontor.kernel.model.Json;
 import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.BatchSteps;
@@ -69,9 +68,8 @@ final class Outcomes {
                 .collect(Collectors.toSet());
         messages.forEach(this::read);
         history.partners.taken().stream().distinct().forEach(taken -> count(taken.effect()));
-        for (var ledger : Records.rows(store, "Ledger")) {
-            Json.of(ledger.entity().state()).path("entries").forEach(entry -> count(entry.asText()));
-        }
+        Records.entries(store).forEach(this::count);
+        Records.stamps(store, history.site.model()).forEach(this::count);
     }
 
     private void read(LoggedMessage logged) {

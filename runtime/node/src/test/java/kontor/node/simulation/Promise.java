@@ -20,10 +20,12 @@ enum Promise {
     WEBHOOK_IDS_ARE_UNIQUE,
     /** No file has a personal value in plain text, and no read returns one of a forgotten person. */
     THE_FORGOTTEN_LEAVE_NO_TRACE,
-    /** When the faults are over, all runs end and all gates are empty. */
+    /** When the faults are over, all runs end, all gates are empty and no entity is reserved. */
     NO_PERMIT_IS_LOST,
     /** A command does not wait for a permit while its asker holds one of that limit. */
     NOBODY_STALLS_ON_ITS_ASKER,
+    /** The cards and the register have the stamps of the same transactions. */
+    TRANSACTIONS_ARE_WHOLE,
     /** The hash chains and rows of all entities are consistent. */
     THE_STORE_VERIFIES;
 

@@ -2,13 +2,18 @@ package kontor.node.simulation;
 
 import static kontor.kernel.port.Futures.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -32,6 +37,24 @@ final class Records {
 
     static List<EntityRow> rows(Store store, String noun) {
         return all(cursor -> store.rows(noun, Filter.EVERY, List.of(), Store.MOST_READ, cursor));
+    }
+
+    /** Returns the entries of all ledgers. */
+    static List<String> entries(Store store) {
+        return texts(store, "Ledger", "entries");
+    }
+
+    /** Returns the stamps of all cards, under any of their names. */
+    static List<String> stamps(Store store, Model model) {
+        var card = Objects.requireNonNull(model.noun("Card"));
+        return texts(store, card.name(), Translation.path(card.shape(), "stamps"));
+    }
+
+    private static List<String> texts(Store store, String noun, String field) {
+        return rows(store, noun).stream()
+                .flatMap(row -> Json.of(row.entity().state()).path(field).valueStream())
+                .map(JsonNode::asText)
+                .toList();
     }
 
     static Stream<ShardSnapshot> shards(Store store) {

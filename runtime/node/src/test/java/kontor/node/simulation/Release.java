@@ -11,7 +11,7 @@ import kontor.node.simulation.Step.Kind;
 /**
  * One release of a drawn business.
  *
- * @param renamed whether a noun, a personal component, a verb and a rule have their later names
+ * @param renamed whether two nouns, their components, a verb and a rule have their later names
  * @param sharedPermits the size of the limit that rules share
  * @param rules three rules that listen to events, then one that answers a command
  */
@@ -21,6 +21,7 @@ record Release(String id, boolean renamed, int sharedPermits, List<Script> rules
 
     static final int ANSWERER = 3;
     private static final int PASSED_TO = 2;
+    private static final List<Kind> WRITES = List.of(Kind.TRANSACT, Kind.STAMP, Kind.TRANSACT, Kind.BOOK);
 
     /** A rule's options and body. */
     record Script(Options options, List<Step> steps) {
@@ -65,12 +66,16 @@ record Release(String id, boolean renamed, int sharedPermits, List<Script> rules
 
     private static Kind kind(int rule, int place, RandomGenerator random) {
         if (rule == ANSWERER) {
-            return Draw.oneOf(random, Kind.BOOK, Kind.RESERVE, Kind.LOOK_UP);
+            var kind = Draw.oneOf(random, Kind.BOOK, Kind.RESERVE, Kind.LOOK_UP);
+            return kind == Kind.BOOK ? WRITES.get(place % WRITES.size()) : kind;
         }
         var kind = Draw.oneOf(random, Arrays.copyOf(Kind.values(), Kind.ALL.ordinal()));
         // Without a draw of its own, so that the seeds of the planted faults keep their businesses.
         if (kind == Kind.EACH && place % 2 == 1) {
             return Kind.ALL;
+        }
+        if (kind == Kind.BOOK) {
+            return WRITES.get((rule + place) % WRITES.size());
         }
         return kind == Kind.PASS_ON && rule == PASSED_TO ? Kind.ASK : kind;
     }

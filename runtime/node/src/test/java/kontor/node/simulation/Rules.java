@@ -35,6 +35,9 @@ public final class Rules {
     /** Begins the entry that takes another one back. */
     static final String UNDONE = "-";
 
+    /** Begins the stamp that a transaction leaves on a card and in the register. */
+    static final String COMMITTED = "=";
+
     private static final Retry TWICE = new Retry(2, minutes(1), minutes(1));
 
     private final List<Step> steps;
@@ -84,6 +87,8 @@ public final class Rules {
             switch (step.kind()) {
                 case BOOK -> jobs.forEach(job -> book(job, step.label()));
                 case RESERVE -> jobs.forEach(job -> reserve(job, step.label()));
+                case TRANSACT -> jobs.forEach(job -> transact(job, effect(job.tag(), step.label())));
+                case STAMP -> jobs.forEach(job -> stamp(job, step.label()));
                 case CALL -> call(jobs, step.label(), Job::name);
                 case LOOK_UP -> call(jobs, step.label(), job -> words.nameOf(job.member()));
                 case OWN -> step(step.label(), Order.class, key -> order(jobs, step.label(), key));
@@ -108,8 +113,28 @@ public final class Rules {
     }
 
     private void reserve(Job job, String label) {
-        book(job, label);
-        undo(() -> words.book(job.key(), UNDONE + effect(job.tag(), label)));
+        var entry = effect(job.tag(), label);
+        if (job.key().equals(History.RARE_KEY)) {
+            transact(job, entry);
+            undo(() -> transact(job, UNDONE + entry));
+        } else {
+            book(job, label);
+            undo(() -> words.book(job.key(), UNDONE + entry));
+        }
+    }
+
+    // A replay under other names must still find the card in the recorded answer.
+    private void transact(Job job, String entry) {
+        var stamps = words.transact(job.key(), entry, job.member(), COMMITTED + entry);
+        if (!stamps.getLast().equals(COMMITTED + entry)) {
+            throw new IllegalStateException("the transaction of " + entry + " has returned " + stamps);
+        }
+    }
+
+    private void stamp(Job job, String label) {
+        words.issueCard(job.member());
+        words.stampIfHeld(job.member(), "nobody", effect(job.tag(), label));
+        words.stampIfHeld(job.member(), job.member(), effect(job.tag(), label));
     }
 
     private static void call(List<Job> jobs, String label, Function<Job, @Nullable String> name) {

@@ -64,7 +64,8 @@ final class RunVerdict {
 
     private static Stream<String> labels(Step step) {
         return switch (step.kind()) {
-            case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON, ASK -> Stream.of(step.label());
+            case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON, ASK, TRANSACT, STAMP ->
+                Stream.of(step.label());
             case EACH, ALL -> History.MEMBERS.stream().map(member -> Rules.labelOfRow(step, member));
             case SLEEP, WAIT -> Stream.empty();
         };

@@ -27,13 +27,17 @@ record Step(Kind kind, String label) {
         /** Waits for the member's bell, with a timeout. */
         WAIT,
         /** Like {@link #EACH}, with a branch for each member. */
-        ALL;
+        ALL,
+        /** Books in a transaction, which also stamps the member's card and enters the stamp into a register that all share. */
+        TRANSACT,
+        /** Stamps the member's card under a condition that holds, after trying one that does not. */
+        STAMP;
 
         /** Whether other runs of the subject may overtake a run here. */
         boolean suspends() {
             return switch (this) {
                 case ASK, EACH, ALL, SLEEP, WAIT -> true;
-                case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON -> false;
+                case BOOK, RESERVE, CALL, LOOK_UP, OWN, OWN_POLICY, MAIL, PASS_ON, TRANSACT, STAMP -> false;
             };
         }
     }

@@ -42,6 +42,7 @@ final class Verdict {
         order();
         permits();
         stalls();
+        transactions();
         new SubscriberVerdict(history, outcomes, found::add).check();
         await(history.site.store().verify(_ -> {})).forEach(problem -> found.add(THE_STORE_VERIFIES.broken(problem)));
         new Traces(history.site, found::add).check(outcomes.forgotten);
@@ -130,6 +131,22 @@ final class Verdict {
                                 && !one.steps().isEmpty());
     }
 
+    private void transactions() {
+        var onCards = committed(Records.stamps(history.site.store(), history.site.model()));
+        var registered = committed(Records.entries(history.site.store()));
+        if (!onCards.equals(registered)) {
+            found.add(Promise.TRANSACTIONS_ARE_WHOLE.broken(
+                    "the cards have " + onCards + ", the register has " + registered));
+        }
+    }
+
+    private static List<String> committed(List<String> entries) {
+        return entries.stream()
+                .filter(entry -> entry.startsWith(Rules.COMMITTED))
+                .sorted()
+                .toList();
+    }
+
     private void permits() {
         outcomes.runs.stream()
                 .filter(run -> !run.state().ended())
@@ -137,7 +154,7 @@ final class Verdict {
                         + run.state().word() + ", " + run.error())));
         Records.shards(history.site.store())
                 .flatMap(shard -> shard.flow().stream())
-                .forEach(row -> found.add(NO_PERMIT_IS_LOST.broken("a gate still has " + row)));
+                .forEach(row -> found.add(NO_PERMIT_IS_LOST.broken("a shard still has " + row)));
     }
 
     // Where the store is late, a permit may be in use for that long.
