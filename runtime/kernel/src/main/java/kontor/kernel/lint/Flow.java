@@ -26,19 +26,13 @@ public final class Flow {
     private static final Set<String> TAKING_NOUNS = Set.of(DB, DB + "$Transaction", DB + "$Committed");
     private static final String API = "kontor/sdk/api/";
     private static final Set<String> OPTIONS = Set.of("timeout", "retry");
-    private static final Map<String, String> WRITES = Map.of(
-            "create",
-            ".created",
-            "tryCreate",
-            ".created",
-            "update",
-            ".updated",
-            "tryUpdate",
-            ".updated",
-            "upsert",
-            ".updated",
-            "delete",
-            ".deleted");
+    private static final Map<String, String> WRITES = Map.ofEntries(
+            Map.entry("create", ".created"),
+            Map.entry("tryCreate", ".created"),
+            Map.entry("update", ".updated"),
+            Map.entry("tryUpdate", ".updated"),
+            Map.entry("upsert", ".updated"),
+            Map.entry("delete", ".deleted"));
 
     private final Wires wires;
     private final LinkedHashSet<Does> found = new LinkedHashSet<>();

@@ -200,7 +200,6 @@ final class VirtualRuns {
         }
     }
 
-    // Work takes no virtual time, so a rehearsal must not depend on time passing while there is any.
     private Runnable waking(RunThread thread, Duration duration) {
         var run = thread.run;
         long token = thread.token;
@@ -208,6 +207,7 @@ final class VirtualRuns {
         return shard.alive(() -> answered(run, token, asked, duration));
     }
 
+    // Work takes no virtual time, so a rehearsal must not depend on time passing while there is any.
     private void pause(RunThread thread, Duration duration) {
         var wake = waking(thread, duration);
         if (context.hasTasks()) {
