@@ -43,6 +43,24 @@ class BenchIT {
     }
 
     @Test
+    void transferCommitsEveryAcknowledgedRequestAndKeepsTheTotal(@TempDir Path folder) {
+        var command = Command.run(
+                "transfer",
+                "--keys=10",
+                "--load=saturation",
+                "--rounds=1",
+                "--seconds=0.3",
+                "--warm-up=0",
+                "--connections=4",
+                "--jvm=-XX:TieredStopAtLevel=1",
+                "--data=" + folder);
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out())
+                .contains("10 wallets, a total of 10,000,000,000", "one hot wallet, a total of 10,000,000,000");
+    }
+
+    @Test
     void importCreatesAllRowsAndReportsTheBytesThatStayWithoutTheLogs(@TempDir Path folder) {
         var command =
                 Command.run("import", "--json", "--size=500", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);

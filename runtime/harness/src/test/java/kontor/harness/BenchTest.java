@@ -22,7 +22,9 @@ class BenchTest {
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]
             query --store postgres  | --store is for new nodes of track
-            query --nodes 2         | --nodes is for track, hot and failover
+            query --nodes 2         | --nodes is for track, hot, transfer and failover
+            transfer --peer dbos    | only the peer postgres
+            transfer --keys 1       | needs 2 wallets or more
             failover --nodes 1      | failover needs two nodes or more
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {

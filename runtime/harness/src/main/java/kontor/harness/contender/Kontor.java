@@ -2,15 +2,19 @@ package kontor.harness.contender;
 
 import static kontor.harness.load.Template.SLOT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import kontor.harness.load.Http;
 import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
@@ -19,9 +23,10 @@ import kontor.harness.report.Sample;
 import org.jspecify.annotations.Nullable;
 
 /** Kontor as a contender: one node, the nodes of a cluster with their store, or an externally started node. */
-public final class Kontor implements Contender {
+public final class Kontor implements Bank {
     private static final String WAIT = "Prefer: wait=60";
     private static final int API_ACCOUNTS = 200;
+    private static final int WALLETS_PER_IMPORT = 250;
 
     private final String name;
     private final String settings;
@@ -170,17 +175,50 @@ public final class Kontor implements Contender {
     /** The stored value of each counter. */
     public Map<String, Long> usages() {
         var usages = new HashMap<String, Long>();
+        rows("Counter")
+                .forEach(row -> usages.put(
+                        row.path("id").asText(), row.at("/state/usage").asLong()));
+        return usages;
+    }
+
+    private List<JsonNode> rows(String noun) {
+        var rows = new ArrayList<JsonNode>();
         var cursor = "";
         do {
-            var page = http().get("/db/Counter?limit=1000" + cursor);
-            for (var row : page.path("items")) {
-                usages.put(row.path("id").asText(), row.at("/state/usage").asLong());
-            }
+            var page = http().get("/db/" + noun + "?limit=1000" + cursor);
+            page.path("items").forEach(rows::add);
             cursor = page.hasNonNull("cursor")
                     ? "&cursor=" + Http.encode(page.path("cursor").asText())
                     : "";
         } while (!cursor.isEmpty());
-        return usages;
+        return rows;
+    }
+
+    @Override
+    public void openWallets(long count, long cents) {
+        LongStream.range(0, count)
+                .mapToObj(wallet -> "{\"id\":\"w" + Template.digits(wallet) + "\",\"cents\":" + cents + "}")
+                .gather(Gatherers.windowFixed(WALLETS_PER_IMPORT))
+                .forEach(rows -> http().post("/import/Wallet", "{\"rows\":[" + String.join(",", rows) + "]}"));
+    }
+
+    // Each transfer adds one version to each of its two wallets.
+    @Override
+    public Job transfer(LongFunction<Parties> parties) {
+        var request = Template.post("/events", event("Wallet.transfer", TRANSFER), WAIT);
+        var traffic = new Traffic(number -> parties.apply(number).in(request), 200);
+        return new Job(traffic, () -> sumOfWallets("/version") / 2, "transfers", null);
+    }
+
+    @Override
+    public long totalCents() {
+        return sumOfWallets("/state/cents");
+    }
+
+    private long sumOfWallets(String pointer) {
+        return rows("Wallet").stream()
+                .mapToLong(row -> row.at(pointer).asLong())
+                .sum();
     }
 
     @Override

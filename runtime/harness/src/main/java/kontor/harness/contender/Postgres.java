@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import kontor.harness.load.Http;
 import kontor.harness.load.Template;
@@ -18,9 +19,9 @@ import kontor.testkit.FreePorts;
 
 /**
  * A peer that is a program on a PostgreSQL server of its own: {@code postgres}, with one handwritten transaction for each
- * request, or {@code dbos}, with workflows. Both have the same routes.
+ * request, or {@code dbos}, with workflows. Both have the same routes, but only {@code postgres} has wallets.
  */
-public final class Postgres implements Contender {
+public final class Postgres implements Bank {
     private final String name;
     private final PeerProgram project;
     private final PostgresProcess server;
@@ -89,6 +90,23 @@ public final class Postgres implements Contender {
         var request = Template.post("/track/k" + SLOT, "{\"id\":\"k" + SLOT + "\",\"n\":1}");
         var traffic = new Traffic(number -> request.with(keys.applyAsLong(number)), 200);
         return new Job(traffic, () -> count("usage"), "increments", null);
+    }
+
+    @Override
+    public void openWallets(long count, long cents) {
+        http.post("/wallets/" + count, Long.toString(cents));
+    }
+
+    @Override
+    public Job transfer(LongFunction<Parties> parties) {
+        var request = Template.post("/transfer/w" + SLOT + "/w" + SLOT, TRANSFER);
+        var traffic = new Traffic(number -> parties.apply(number).in(request), 200);
+        return new Job(traffic, () -> count("transfers"), "transfers", null);
+    }
+
+    @Override
+    public long totalCents() {
+        return count("cents");
     }
 
     @Override

@@ -47,16 +47,25 @@ public final class Template {
 
     /** The request with this number in every slot. */
     public byte[] with(long number) {
+        return with(number, number);
+    }
+
+    /** The request with these two numbers in alternate slots. */
+    public byte[] with(long first, long second) {
+        var request = bytes.clone();
+        for (int i = 0; i < slots.length; i++) {
+            write(request, slots[i], i % 2 == 0 ? first : second);
+        }
+        return request;
+    }
+
+    private static void write(byte[] request, int slot, long number) {
         if (number < 0 || number >= TOO_LARGE) {
             throw new IllegalArgumentException(number + " does not fit into " + SLOT.length() + " digits");
         }
-        var request = bytes.clone();
-        for (int slot : slots) {
-            long rest = number;
-            for (int i = SLOT.length() - 1; i >= 0; i--, rest /= 10) {
-                request[slot + i] = (byte) ('0' + rest % 10);
-            }
+        long rest = number;
+        for (int i = SLOT.length() - 1; i >= 0; i--, rest /= 10) {
+            request[slot + i] = (byte) ('0' + rest % 10);
         }
-        return request;
     }
 }

@@ -62,7 +62,7 @@ public final class Options {
             split = ",",
             paramLabel = "STORE",
             description =
-                    "The stores for track, hot, the signups, import, soak and failover: embedded, postgres or cassandra.")
+                    "The stores for track, hot, transfer, the signups, import, soak and failover: embedded, postgres or cassandra.")
     private List<Store> stores = List.of();
 
     @Option(
@@ -108,7 +108,7 @@ public final class Options {
             names = "--keys",
             paramLabel = "N",
             converter = Count.class,
-            description = "The number of counters for track; 1000 by default.")
+            description = "The number of counters for track, or of wallets for transfer; 1000 by default.")
     long keys = 1_000;
 
     @Option(
@@ -138,7 +138,7 @@ public final class Options {
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "The cluster sizes for track, hot and failover, such as 1,2,3. The nodes share one"
+            description = "The cluster sizes for track, hot, transfer and failover, such as 1,2,3. The nodes share one"
                     + " Cassandra server, or the store given with --store.")
     List<Integer> nodes = List.of();
 
@@ -228,6 +228,7 @@ public final class Options {
     /** The reason why these options cannot be used with these workloads, if there is one. */
     public Optional<String> problem(List<Workload> workloads) {
         boolean onlyTrack = workloads.stream().allMatch(Workload::isTrack);
+        boolean transfers = workloads.contains(Workload.TRANSFER);
         return Stream.of(
                         unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
                         unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
@@ -241,12 +242,14 @@ public final class Options {
                         unless(
                                 peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
                                 "the peers have no program for " + workloads
-                                        + ", only for track, hot, signup, small-signup and growth"),
+                                        + ", only for track, hot, transfer, signup, small-signup and growth"),
                         unless(
-                                nodes.isEmpty()
-                                        || workloads.stream()
-                                                .allMatch(one -> one.isTrack() || one == Workload.FAILOVER),
-                                "--nodes is for track, hot and failover, not for " + workloads),
+                                !transfers || peers.stream().allMatch(Peer.POSTGRES::equals),
+                                "only the peer postgres has a program for transfer"),
+                        unless(!transfers || keys >= 2, "--keys is " + keys + "; transfer needs 2 wallets or more"),
+                        unless(
+                                nodes.isEmpty() || workloads.stream().allMatch(Workload::hasClusters),
+                                "--nodes is for track, hot, transfer and failover, not for " + workloads),
                         unless(
                                 !workloads.contains(Workload.FAILOVER)
                                         || !(nodes.contains(1) || stores.contains(Store.EMBEDDED)),
@@ -254,7 +257,7 @@ public final class Options {
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, signup, small-signup, import, soak and failover"),
+                                "--store is for new nodes of track, hot, transfer, signup, small-signup, import, soak and failover"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),

@@ -3,6 +3,7 @@ package kontor.harness.workload;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.DoubleStream;
@@ -33,8 +34,13 @@ final class Requests {
     }
 
     private static void count(Session session, Table table, LongUnaryOperator keys) {
+        withEachLineup(session, (lineup, prefix) -> measure(session, table, prefix, trackers(session, lineup, keys)));
+    }
+
+    /** Starts the contenders with the benchmarks' businesses, and gives them to a measurement with the prefix of its cases. */
+    static void withEachLineup(Session session, BiConsumer<Lineup, String> measurement) {
         if (!session.options.nodes.isEmpty()) {
-            countInClusters(session, table, keys);
+            withEachCluster(session, measurement);
             return;
         }
         try (var stores = new Stores(session);
@@ -46,12 +52,12 @@ final class Requests {
                 lineup.add(Kontor.at(new InetSocketAddress(url.getHost(), url.getPort())));
             }
             lineup.peers();
-            measure(session, table, "", trackers(session, lineup, keys));
+            measurement.accept(lineup, "");
         }
     }
 
     // One size after the other: an idle cluster uses too much of the processor to stand by.
-    private static void countInClusters(Session session, Table table, LongUnaryOperator keys) {
+    private static void withEachCluster(Session session, BiConsumer<Lineup, String> measurement) {
         var businesses = List.of(session.sources.benchJar());
         try (var stores = new Stores(session)) {
             for (int nodes : session.options.nodes) {
@@ -60,7 +66,7 @@ final class Requests {
                         session.buildsWithLimitedHeap()
                                 .forEach(build -> stores.cluster(lineup, store, build, nodes, businesses));
                     }
-                    measure(session, table, Text.count(nodes, "node") + ", ", trackers(session, lineup, keys));
+                    measurement.accept(lineup, Text.count(nodes, "node") + ", ");
                 }
             }
         }

@@ -9,6 +9,7 @@ import kontor.harness.report.Table;
 public enum Workload {
     TRACK(Requests::track),
     HOT(Requests::hot),
+    TRANSFER(Transfers::run),
     SIGNUP(Requests::signup),
     SMALL_SIGNUP(Requests::smallSignup),
     API(Requests::api),
@@ -36,16 +37,21 @@ public enum Workload {
     }
 
     boolean hasPeers() {
-        return isTrack() || this == SIGNUP || this == SMALL_SIGNUP || this == GROWTH;
+        return isTrack() || this == TRANSFER || this == SIGNUP || this == SMALL_SIGNUP || this == GROWTH;
     }
 
     boolean hasStores() {
         return isTrack()
+                || this == TRANSFER
                 || this == SIGNUP
                 || this == SMALL_SIGNUP
                 || this == IMPORT
                 || this == SOAK
                 || this == FAILOVER;
+    }
+
+    boolean hasClusters() {
+        return isTrack() || this == TRANSFER || this == FAILOVER;
     }
 
     boolean isTrack() {

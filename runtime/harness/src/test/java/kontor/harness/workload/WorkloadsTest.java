@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import java.util.stream.LongStream;
+import kontor.harness.contender.Bank.Parties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,17 @@ class WorkloadsTest {
                         .sorted()
                         .toArray())
                 .isEqualTo(LongStream.range(0, 1_000).toArray());
+    }
+
+    @Test
+    void transfersReachEveryPairOfDifferentWalletsOrEveryPairWithTheHotOne() {
+        assertThat(LongStream.range(0, 1_000).mapToObj(Transfers.anyTwo(4)).distinct())
+                .hasSize(4 * 3)
+                .noneMatch(parties -> parties.from() == parties.to());
+        assertThat(LongStream.range(0, 1_000)
+                        .mapToObj(Transfers.withHotWallet(3))
+                        .distinct())
+                .containsExactlyInAnyOrder(new Parties(1, 0), new Parties(1, 2), new Parties(0, 1), new Parties(2, 1));
     }
 
     @Test

@@ -78,7 +78,7 @@ final class Accounts {
         }
     }
 
-    private static int update(Connection connection, String sql, String... values) throws SQLException {
+    static int update(Connection connection, String sql, String... values) throws SQLException {
         try (var statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < values.length; i++) {
                 statement.setString(i + 1, values[i]);

@@ -20,6 +20,7 @@ public final class Main {
         config.setAutoCommit(false);
         var pool = new HikariDataSource(config);
         var accounts = new Accounts(pool);
+        var wallets = new Wallets(pool);
         var statistics = new Statistics(pool);
         Thread.ofVirtual().start(accounts::sendMails);
         Javalin.create(javalin -> {
@@ -30,6 +31,13 @@ public final class Main {
                         "/track/{id}",
                         call -> call.result(Long.toString(accounts.track(call.pathParam("id"), call.body()))))
                 .post("/signup/{id}", call -> accounts.signup(call.pathParam("id"), call.body()))
+                .post(
+                        "/wallets/{count}",
+                        call -> call.result(Integer.toString(wallets.open(call.pathParam("count"), call.body()))))
+                .post(
+                        "/transfer/{from}/{to}",
+                        call -> wallets.transfer(call.pathParam("from"), call.pathParam("to"), call.body())
+                                .ifPresentOrElse(left -> call.result(Long.toString(left)), () -> call.status(409)))
                 .get("/count/{what}", call -> call.result(statistics.count(call.pathParam("what"))))
                 .get("/metrics", call -> call.result(statistics.metrics()))
                 .get("/settings", call -> call.result(statistics.settings()))

@@ -10,6 +10,8 @@ final class Statistics {
     private static final Map<String, String> COUNTS = Map.of(
             "usage", "select coalesce(sum(usage), 0) from account",
             "accounts", "select count(*) from account",
+            "cents", "select coalesce(sum(cents), 0) from wallet",
+            "transfers", "select count(*) from event where kind = 'debited'",
             "due", "select count(*) from outbox where done is null and due <= now()");
     private static final String SETTINGS = """
             select 'PostgreSQL ' || split_part(current_setting('server_version'), ' ', 1) || ', default settings ('
