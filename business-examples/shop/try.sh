@@ -64,7 +64,7 @@ step "6. An order exceeds the stock"
 post "$(cart "large-$tag" 598.00 "{\"product\":\"$lamp\",\"quantity\":2},{\"product\":\"$lamp\",\"quantity\":18}")" >/dev/null
 until_has "the order is cancelled" "/db/Order/large-$tag" '"status" *: *"cancelled"' "\"reason\" *: *\"only 9 of $lamp are left\""
 until_has "the money is refunded" "/db/Refund/large-$tag" '"status" *: *"succeeded"' '"amount" *: *598\.00'
-until_has "the reserved stock is released" "/db/Product/$lamp" '"inventory" *: *9\b'
+until_has "the stock is unchanged" "/db/Product/$lamp" '"inventory" *: *9\b'
 until_mailed "$email" order-cancelled
 
 step "7. Ada returns one lamp"

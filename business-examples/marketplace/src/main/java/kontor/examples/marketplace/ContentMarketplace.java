@@ -123,15 +123,14 @@ public final class ContentMarketplace implements Business {
                     .within(days(3)));
 
             // A newer upload has its own question
+            var inReview = where($.Content.status.is(IN_REVIEW));
             var later = db.get($.Content, content.id());
-            if (later.status() != IN_REVIEW) {
-                return;
-            }
             if (decision.approved()) {
                 var price = later.price() == null ? usualPrice : later.price();
-                db.update($.Content, later.id(), $.Content.status.to(PUBLISHED), $.Content.price.to(price));
-            } else {
-                db.update($.Content, later.id(), $.Content.status.to(REJECTED));
+                db.tryUpdate(
+                        $.Content, later.id(), inReview, $.Content.status.to(PUBLISHED), $.Content.price.to(price));
+            } else if (db.tryUpdate($.Content, later.id(), inReview, $.Content.status.to(REJECTED))
+                    .isPresent()) {
                 addressOf(later.creator())
                         .ifPresent(address ->
                                 send($.Email.send, Mail.to(address, "content-rejected", Teaser.of(later), decision)));

@@ -4,15 +4,26 @@ import static kontor.examples.marketplace.World.ADA;
 import static kontor.examples.marketplace.World.published;
 import static kontor.examples.marketplace.World.rehearse;
 import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.hours;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.where;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Content;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
 import kontor.sdk.builtin.Task;
+import kontor.testkit.Rehearsal;
+import kontor.testkit.Rehearsed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -113,6 +124,51 @@ class UploadTest {
                             .hasSize(2)
                             .allMatch(mail -> mail.to().equals(ContentMarketplace.moderators));
                 });
+    }
+
+    /** Approves content when it is viewed, and replaces its text like an upload, as many steps later as its id says. */
+    public static final class Swapper implements Business {
+        final Rule approve = on($.Content.viewed, viewed -> {
+            var task = db.first($.Task, where($.Task.about.is("Content/" + viewed.id())), $.Task.createdAt.ascending());
+            send($.Task.complete, new Task.Complete(task.orElseThrow().id(), "approved", null));
+        });
+
+        final Rule swap = on($.Content.viewed, viewed -> {
+            for (int i = 0; i < Integer.parseInt(viewed.id()); i++) {
+                db.update($.Content, viewed.id(), $.Content.views.plus(1));
+            }
+            db.update(
+                    $.Content,
+                    viewed.id(),
+                    $.Content.text.to("Buy my pills"),
+                    $.Content.status.to(Content.Status.UPLOADED));
+        });
+    }
+
+    @Test
+    void anApprovalNeverPublishesATextThatIsUploadedAtTheSameMoment() {
+        var ids = IntStream.range(0, 10).mapToObj(Integer::toString).toList();
+        World.withMail(Rehearsal.rehearse(ContentMarketplace.class, Swapper.class))
+                .whenAll(
+                        $.Content.uploaded,
+                        ids.stream()
+                                .map(id -> new Content.Upload(id, "Swing", ADA.id(), null))
+                                .toList())
+                .whenAll($.Content.viewed, ids.stream().map(Content.Viewed::new).toList())
+                .then(world ->
+                        assertThat(ids).flatMap(id -> publishedTexts(world, id)).containsOnly("Swing"));
+    }
+
+    private static List<String> publishedTexts(Rehearsed world, String id) {
+        var published = new ArrayList<String>();
+        var text = "";
+        for (var event : world.history($.Content, id)) {
+            text = event.change().path("text").asText(text);
+            if (event.change().path("status").asText().equals("published")) {
+                published.add(text);
+            }
+        }
+        return published;
     }
 
     @Test

@@ -32,7 +32,11 @@ final class World {
     private World() {}
 
     static Rehearsal rehearse() {
-        return Rehearsal.rehearse(ContentMarketplace.class).answering("email", "compose", World::composed);
+        return withMail(Rehearsal.rehearse(ContentMarketplace.class));
+    }
+
+    static Rehearsal withMail(Rehearsal rehearsal) {
+        return rehearsal.answering("email", "compose", World::composed);
     }
 
     // The business's own templates, and a mail server that accepts everything.

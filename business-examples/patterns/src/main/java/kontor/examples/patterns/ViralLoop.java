@@ -7,6 +7,7 @@ import static kontor.examples.vocabulary.Plan.PRO;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.where;
 
 import java.util.Objects;
 import kontor.examples.vocabulary.$;
@@ -30,10 +31,12 @@ public final class ViralLoop implements Business {
                 welcome(referrer);
                 welcome(referred);
 
-                // Give both users credits
-                db.update($.Account, referrer.account(), $.Account.credits.plus(10));
-                db.update($.Account, referred.account(), $.Account.credits.plus(5));
-                db.update($.User, referrer.id(), $.User.referralCount.plus(1));
+                // Give both users credits, or neither
+                db.atomically(tx -> {
+                    tx.update($.Account, referrer.account(), $.Account.credits.plus(10));
+                    tx.update($.Account, referred.account(), $.Account.credits.plus(5));
+                    tx.update($.User, referrer.id(), $.User.referralCount.plus(1));
+                });
 
                 // Track referral
                 send(
@@ -47,13 +50,12 @@ public final class ViralLoop implements Business {
     // Milestone rewards
     final Rule milestone = on($.User.referralCount.reaches(10), referrer -> {
                 var account = db.get($.Account, Objects.requireNonNull(referrer.account()));
-                if (account.plan() != ENTERPRISE) {
-                    db.update(
-                            $.Account,
-                            account.id(),
-                            $.Account.plan.to(PRO),
-                            $.Account.planReason.to("referral-reward"));
-                }
+                db.tryUpdate(
+                        $.Account,
+                        account.id(),
+                        where($.Account.plan.not(ENTERPRISE)),
+                        $.Account.plan.to(PRO),
+                        $.Account.planReason.to("referral-reward"));
 
                 var address = referrer.email() == null ? account.address() : referrer.email();
                 send($.Email.send, Mail.to(address, "referral-milestone").with("milestone", 10));

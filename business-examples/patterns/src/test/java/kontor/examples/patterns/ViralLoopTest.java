@@ -1,18 +1,27 @@
 package kontor.examples.patterns;
 
+import static java.util.Objects.requireNonNull;
+import static kontor.examples.patterns.Stories.ADA;
+import static kontor.examples.patterns.Stories.BOB;
 import static kontor.examples.patterns.Stories.account;
 import static kontor.examples.patterns.Stories.mailed;
 import static kontor.examples.patterns.Stories.mails;
 import static kontor.examples.patterns.Stories.referral;
 import static kontor.examples.patterns.Stories.rehearse;
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.refuse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Invitation;
 import kontor.examples.vocabulary.Plan;
 import kontor.examples.vocabulary.User;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
 import kontor.sdk.builtin.Event;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
@@ -71,6 +80,45 @@ class ViralLoopTest {
                     assertThat(world.list($.Invitation)).containsExactly(new Invitation("bob", "ada"));
                     assertThat(world.list($.Event)).hasSize(1);
                 });
+    }
+
+    /** Reads both accounts of a referral at one instant, again and again while they are credited. */
+    public static final class Auditor implements Business {
+        final Rule audit = on($.Account.credits.rises(), _ -> {
+            var accounts = db.atomically(tx -> {
+                tx.require($.Account, ADA);
+                tx.require($.Account, BOB);
+            });
+            long referrer = requireNonNull(accounts.get($.Account, ADA).credits());
+            long referred = requireNonNull(accounts.get($.Account, BOB).credits());
+            if (referrer != 2 * referred) {
+                throw refuse("the credits are " + referrer + " and " + referred);
+            }
+        });
+    }
+
+    @Test
+    void nobodySeesOneCreditOfAReferralWithoutTheOther() {
+        var colleagues = IntStream.range(0, 8)
+                .mapToObj(i -> new User.Referral(Stories.side("ada"), new User.Side("colleague-" + i, BOB)))
+                .toList();
+        rehearse(ViralLoop.class, Auditor.class)
+                .given($.Account, account(ADA, Plan.FREE))
+                .given($.Account, account(BOB, Plan.FREE))
+                .whenAll($.User.referred.by($.User), colleagues)
+                .thenNothingFails()
+                .then(world -> {
+                    assertThat(world.runs("Auditor.audit")).hasSize(16);
+                    assertThat(accountOf(world, "bob").credits()).isEqualTo(40);
+                });
+    }
+
+    @Test
+    void aReferralWithinOneAccountGivesItBothCredits() {
+        rehearse(ViralLoop.class)
+                .when($.User.referred.by($.User), new User.Referral(Stories.side("ada"), new User.Side("bob", ADA)))
+                .thenNothingFails()
+                .then(world -> assertThat(accountOf(world, "ada").credits()).isEqualTo(15));
     }
 
     @Test
@@ -140,6 +188,29 @@ class ViralLoopTest {
                     assertThat(accountOf(world, "ada").plan()).isEqualTo(Plan.PRO);
                     assertThat(mailed(world, "referral-milestone")).containsExactly("ada@example.com");
                 });
+    }
+
+    /** Sells the largest plan at the moment of the reward. */
+    public static final class Sales implements Business {
+        final Rule upgrade = on($.User.referralCount.reaches(10), user -> {
+            db.update($.Account, requireNonNull(user.account()), $.Account.plan.to(Plan.ENTERPRISE));
+        });
+    }
+
+    @Test
+    void aRewardDoesNotReplaceAPlanThatIsBoughtAtTheSameMoment() {
+        var referrers = IntStream.range(0, 8).mapToObj(i -> "user-" + i).toList();
+        var loop = rehearse(ViralLoop.class, Sales.class);
+        referrers.forEach(id -> loop.given($.User, new User(id, id + "@example.com", null, 9L)));
+        loop.whenAll(
+                        $.User.referred.by($.User),
+                        referrers.stream()
+                                .map(id -> referral(id, "guest-of-" + id))
+                                .toList())
+                .thenNothingFails()
+                .then(world -> assertThat(referrers)
+                        .extracting(id -> accountOf(world, id).plan())
+                        .containsOnly(Plan.ENTERPRISE));
     }
 
     @Test

@@ -212,18 +212,16 @@ public final class AcmeAnalytics implements Business {
             return fresh;
         }
         // If no account has this id, an account with another id has the address.
-        var referred = db.find($.Account, fresh.id()).filter(account -> account.customer() == null);
-        if (referred.isEmpty()) {
-            throw refuse("there is an account for " + fresh.id() + " already");
-        }
-        return db.update(
-                $.Account,
-                fresh.id(),
-                $.Account.customer.to(customer.id()),
-                $.Account.email.to(fresh.address()),
-                $.Account.status.to(TRIAL),
-                $.Account.plan.to(STARTER),
-                $.Account.trialEnds.to(ends));
+        return db.tryUpdate(
+                        $.Account,
+                        fresh.id(),
+                        where($.Account.customer.missing()),
+                        $.Account.customer.to(customer.id()),
+                        $.Account.email.to(fresh.address()),
+                        $.Account.status.to(TRIAL),
+                        $.Account.plan.to(STARTER),
+                        $.Account.trialEnds.to(ends))
+                .orElseThrow(() -> refuse("there is an account for " + fresh.id() + " already"));
     }
 
     // Free plans and plans earned by referrals are not billed.

@@ -14,11 +14,12 @@ import static kontor.sdk.builtin.Refund.Status.SUCCEEDED;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Alert;
-import kontor.examples.vocabulary.Inventory.Release;
-import kontor.examples.vocabulary.Inventory.Reserve;
 import kontor.examples.vocabulary.Inventory.Reserved;
 import kontor.examples.vocabulary.Order;
 import kontor.examples.vocabulary.Order.Fulfill;
@@ -114,26 +115,25 @@ public final class EcommerceBusiness implements Business {
         // Process payment
         final Rule payment = on($.Payment.succeeded, payment -> {
                     var order = orderOf(payment.order());
-                    if (order.status() != PENDING) {
+
+                    // Update order status; of simultaneous reports about an order, only one finds it pending
+                    var pending = where($.Order.status.is(PENDING));
+                    if (db.tryUpdate($.Order, order.id(), pending, $.Order.status.to(PAID), $.Order.paidAt.to(now()))
+                            .isEmpty()) {
                         return;
                     }
 
-                    // Update order status
-                    db.update($.Order, order.id(), $.Order.status.to(PAID), $.Order.paidAt.to(now()));
-
                     // Reserve inventory, all or nothing; products outside the catalogue have no stock
+                    var items = new LinkedHashMap<>(order.quantities());
+                    items.keySet()
+                            .removeIf(product -> db.find($.Product, product).isEmpty());
                     try {
-                        for (var item : order.quantities().entrySet()) {
-                            if (db.find($.Product, item.getKey()).isPresent()) {
-                                send($.Inventory.reserve, new Reserve(item.getKey(), item.getValue(), order.id()));
-                                undo(() -> send(
-                                        $.Inventory.release, new Release(item.getKey(), item.getValue(), order.id())));
-                            }
-                        }
+                        db.atomically(tx -> items.forEach((product, quantity) ->
+                                tx.update($.Product, product, $.Product.inventory.minus(quantity))));
                     } catch (KontorException refused) {
-                        var reason = String.valueOf(refused.getMessage());
+                        var reason = shortage(items).orElse(String.valueOf(refused.getMessage()));
                         send($.Refund.process, new Refund.Process(null, order.id(), payment.amount()));
-                        cancel(order, reason);
+                        cancel(order, PAID, reason);
                         throw refuse(reason);
                     }
 
@@ -145,9 +145,7 @@ public final class EcommerceBusiness implements Business {
         // The payment was declined
         final Rule declined = on($.Payment.failed, payment -> {
                     var order = orderOf(payment.order());
-                    if (order.status() == PENDING) {
-                        cancel(order, requireNonNullElse(payment.error(), "the payment was declined"));
-                    }
+                    cancel(order, PENDING, requireNonNullElse(payment.error(), "the payment was declined"));
                 })
                 .when(payment -> payment.order() != null);
 
@@ -263,7 +261,7 @@ public final class EcommerceBusiness implements Business {
                 return new Reserved(wanted.product(), wanted.quantity(), left.inventory());
             } catch (KontorException e) {
                 throw refuse(db.find($.Product, wanted.product())
-                        .map(product -> "only " + product.inventory() + " of " + product.id() + " are left")
+                        .map(EcommerceBusiness::stockOf)
                         .orElse("there is no product " + wanted.product()));
             }
         });
@@ -327,9 +325,25 @@ public final class EcommerceBusiness implements Business {
         }
     }
 
-    private static void cancel(Order order, String reason) {
-        var cancelled = db.update($.Order, order.id(), $.Order.status.to(CANCELLED), $.Order.reason.to(reason));
-        send($.Email.send, Mail.to(order.customer().email(), "order-cancelled", cancelled));
+    private static void cancel(Order order, Order.Status expected, String reason) {
+        var unchanged = where($.Order.status.is(expected));
+        db.tryUpdate($.Order, order.id(), unchanged, $.Order.status.to(CANCELLED), $.Order.reason.to(reason))
+                .ifPresent(cancelled ->
+                        send($.Email.send, Mail.to(order.customer().email(), "order-cancelled", cancelled)));
+    }
+
+    private static Optional<String> shortage(Map<String, Integer> items) {
+        for (var item : items.entrySet()) {
+            var scarce = db.find($.Product, item.getKey()).filter(product -> product.inventory() < item.getValue());
+            if (scarce.isPresent()) {
+                return scarce.map(EcommerceBusiness::stockOf);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String stockOf(Product product) {
+        return "only " + product.inventory() + " of " + product.id() + " are left";
     }
 
     // Never more than was paid, over all returns of the order: the order itself refuses

@@ -115,7 +115,7 @@ class CrashTest {
     }
 
     @Test
-    void anOrderThatCannotBeReservedIsCancelledRefundedAndReleased() {
+    void anOrderThatCannotBeReservedIsCancelledAndRefundedAndTakesNoStock() {
         open().given($.Product, product("sku-1", 40))
                 .given($.Product, product("sku-2", 40))
                 .given($.Product, product("sku-3", 3))

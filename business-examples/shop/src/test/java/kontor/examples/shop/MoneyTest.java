@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Cart;
 import kontor.examples.vocabulary.Order;
@@ -102,6 +103,31 @@ class MoneyTest {
                     assertThat(world.entity($.Product, "sku-1").inventory()).isEqualTo(39);
                     assertThat(Shop.mails(world)).hasSize(1);
                 });
+    }
+
+    @Test
+    void simultaneousPaymentsOfOneOrderTakeItsItemsOnce() {
+        open().given($.Product, Shop.product("sku-1", 40))
+                .given($.Order, order("o-1", Order.Status.PENDING, "29.90", item("sku-1", 1)))
+                .whenAll($.Payment.succeeded, attempts("o-1", Payment.Status.SUCCEEDED))
+                .then(world ->
+                        assertThat(world.entity($.Product, "sku-1").inventory()).isEqualTo(39))
+                .thenNothingFails();
+    }
+
+    @Test
+    void simultaneousDeclinesOfOneOrderCancelItOnce() {
+        open().given($.Order, order("o-1", Order.Status.PENDING, "29.90", item("sku-1", 1)))
+                .whenAll($.Payment.failed, attempts("o-1", Payment.Status.DECLINED))
+                .thenNothingFails()
+                .then(world -> assertThat(Shop.mails(world)).containsExactly("order-cancelled to ada@example.com"));
+    }
+
+    // Their ids differ, so their runs do not take turns.
+    private static List<Payment> attempts(String order, Payment.Status status) {
+        return IntStream.range(0, 8)
+                .mapToObj(i -> new Payment("p-" + i, "c-1", null, order, new BigDecimal("29.90"), status, null, null))
+                .toList();
     }
 
     private static Rehearsal shipped() {

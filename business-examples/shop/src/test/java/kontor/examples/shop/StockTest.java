@@ -70,6 +70,26 @@ class StockTest {
     }
 
     @Test
+    void anOrderThatCannotBeFilledTakesNothingFromTheOthersEvenForAMoment() {
+        var carts = IntStream.range(0, 20)
+                .mapToObj(i -> i < 15
+                        ? cart("large-" + i, "10.00", item("sku-1", 1), item("sold-out", 1))
+                        : cart("small-" + i, "10.00", item("sku-1", 1)))
+                .toList();
+        open().given($.Product, product("sku-1", 5))
+                .given($.Product, product("sold-out", 0))
+                .whenAll($.Cart.checkout, carts)
+                .after(minutes(1))
+                .then(world -> {
+                    assertThat(orders(world, Order.Status.SHIPPED))
+                            .hasSize(5)
+                            .allMatch(order -> order.id().startsWith("small-"));
+                    assertThat(world.history($.Product, "sku-1")).hasSize(1 + 5);
+                    assertThat(refunded(world)).isEqualTo("150.00");
+                });
+    }
+
+    @Test
     void anOrderSkipsAnUnknownProductButADirectReservationIsRefused() {
         open().when($.Cart.checkout, cart("cart-1", "10.00", item("made-to-order", 500)))
                 .when($.Inventory.reserve, new Reserve("made-to-order", 1, "cart-2"))

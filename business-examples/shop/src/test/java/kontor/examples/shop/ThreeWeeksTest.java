@@ -65,8 +65,7 @@ class ThreeWeeksTest {
 
         shop.then(world -> {
             assertThat(Diary.of(world)).isEqualTo(golden());
-            assertThat(failures(world))
-                    .containsExactly("EcommerceBusiness.Inventory.reserve", "EcommerceBusiness.Orders.payment");
+            assertThat(failures(world)).containsExactly("EcommerceBusiness.Orders.payment");
         });
     }
 

@@ -53,10 +53,7 @@ public record Order(
         CANCELLED
     }
 
-    /**
-     * Returns the total quantity of each product, in the order of the items. If two items of one product were reserved
-     * separately, another order could take the rest between them, and neither would be filled.
-     */
+    /** Returns the total quantity of each product, in the order of the items. */
     public Map<String, Integer> quantities() {
         var quantities = new LinkedHashMap<String, Integer>();
         items.forEach(item -> quantities.merge(item.product(), item.quantity(), Math::addExact));
