@@ -30,6 +30,7 @@ import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
 import kontor.ingress.routes.entities.SearchRoutes;
+import kontor.ingress.routes.entities.TransactionRoutes;
 import kontor.ingress.routes.entities.VerbRoutes;
 import kontor.ingress.routes.entities.VerifyRoutes;
 import kontor.ingress.routes.entities.WriteRoutes;
@@ -279,6 +280,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new ImportRoutes(context).routes());
         routes.addAll(new TableRoutes(context).routes());
         routes.addAll(new HistoryRoutes(context, versions).routes());
+        routes.addAll(new TransactionRoutes(context).routes());
         routes.addAll(new VerifyRoutes(context).routes());
         routes.addAll(new VerbRoutes(context).routes());
         routes.addAll(writes.forgetRoutes());

@@ -37,6 +37,9 @@ public record Parameter(String in, String schema, String description) {
                     new Parameter("query", "string", "As Last-Event-ID, for clients that cannot send the header")),
             Map.entry("source", new Parameter("query", "string", "The message's source, if several share the id")),
             Map.entry("version", new Parameter("query", "integer", "The entity as it was at this version")),
+            Map.entry(
+                    "transaction:version",
+                    new Parameter("query", "integer", "The version that the transaction wrote; the newest by default")),
             Map.entry("at", new Parameter("query", "string", "The entity as it was at this time, in RFC 3339")),
             Map.entry("state", new Parameter("query", "string", "Only runs in this state")),
             Map.entry("noun", new Parameter("query", "string", "Only the entities of this noun")),

@@ -2,7 +2,9 @@ package kontor.kernel.access;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.function.Function;
 import kontor.kernel.Names;
 import kontor.kernel.access.Permission.Operation;
 import kontor.kernel.message.HttpWrite;
@@ -62,15 +64,27 @@ public final class Requirements {
         };
     }
 
-    /** Returns the further permissions that a step needs: a turn of an agent quotes the rows and answers of its tools. */
+    /**
+     * Returns the further permissions that a step needs: a transaction quotes its entities, and a turn of an agent the rows and answers of
+     * its tools.
+     */
     public List<Permission> toReadQuoted(StepRecord step) {
+        if (StepKind.TRANSACTION.is(step)) {
+            return toReadEach(step.request(), part -> part.path("noun").asText());
+        }
         if (!StepKind.CALL.is(step) || !step.target().equals(Names.AGENT_TURN)) {
             return List.of();
         }
-        var sources = step.request().path(Names.SOURCES);
-        return sources.isArray()
-                ? sources.valueStream()
-                        .map(source -> toReadTarget(source.asText()))
+        return toReadEach(step.request().path(Names.SOURCES), JsonNode::asText);
+    }
+
+    // An erased request no longer says what the step's answer holds.
+    private List<Permission> toReadEach(JsonNode list, Function<JsonNode, String> target) {
+        return list.isArray()
+                ? list.valueStream()
+                        .map(target)
+                        .distinct()
+                        .map(this::toReadTarget)
                         .toList()
                 : List.of(READ_ALL);
     }

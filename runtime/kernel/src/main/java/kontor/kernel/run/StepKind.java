@@ -19,8 +19,8 @@ public enum StepKind {
     UPDATE("update", Request.CHANGES, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
     DELETE("delete", Request.VALUE, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_TARGET),
     TRY_UPDATE("tryUpdate", Request.CONDITIONAL_CHANGES, Answer.ENTITIES, Repeated.IF_REFUSED, Shown.AS_TARGET),
-    /** It may concern entities of any noun, so the target names none. */
-    TRANSACTION("atomically", Request.TRANSACTION, Answer.TRANSACTION, Repeated.IF_REFUSED, Shown.AS_TARGET),
+    /** It may concern entities of any noun, so the target names none. A caller must also be allowed to read each noun in its request. */
+    TRANSACTION("atomically", Request.TRANSACTION, Answer.TRANSACTION, Repeated.IF_REFUSED, Shown.AS_RULE),
     /** A write over HTTP. */
     WRITE("write", Request.VALUE, Answer.ENTITIES, Repeated.NEVER, Shown.AS_TARGET),
     /** Its answer lists what is pending, and must outlive the key of the person. */

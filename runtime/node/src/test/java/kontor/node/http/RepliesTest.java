@@ -158,6 +158,9 @@ class RepliesTest {
         post("/db/Account/{id=ada}/replay", "");
         var reads = "/db /db/Account /db/Account/count /db/Account/{id=ada} /db/Account/{id=ada}/history";
         Stream.of(reads.split(" ")).forEach(RepliesTest::get);
+        post("/events", SIGNUP.formatted("payer", "transacts"), WAIT);
+        get("/db/Account/{id=ada}/history");
+        assertThat(get("/db/Account/{id=ada}/transaction").path("items")).hasSize(1);
         get("/layouts/Account");
         get("/sums/Account?sum=credits&by=status&over=createdAt");
         root.post("/db/Product", "{'id':'tea','name':'Tea','price':2.50,'inventory':1}");

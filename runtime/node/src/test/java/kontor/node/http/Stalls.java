@@ -35,6 +35,8 @@ public final class Stalls implements Business {
                 sleep(days(1));
             }));
     final Rule visits = asked("visits", _ -> each($.Account, _ -> sleep(days(1))));
+    final Rule transacts =
+            asked("transacts", _ -> db.atomically(tx -> tx.update($.Account, "ada", $.Account.credits.plus(1L))));
     final Rule yearly = every("0 0 1 1 *", () -> {});
 
     private static Rule.On<Customer> asked(String company, Body<Customer> body) {

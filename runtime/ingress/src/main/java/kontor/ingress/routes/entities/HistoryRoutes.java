@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import kontor.ingress.bodies.Bodies;
 import kontor.ingress.bodies.MessageBodies.CauseView;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
@@ -49,6 +50,12 @@ public final class HistoryRoutes {
             ObjectNode change,
             @Nullable String by,
             @Nullable CauseView cause,
+
+            @Schema("The transaction that made the change; …/transaction?version= lists its other changes")
+            @Omitted
+            @Nullable
+            String transaction,
+
             String hash) {
         static Entry of(NounModel noun, EntityEvent event) {
             return new Entry(
@@ -58,6 +65,7 @@ public final class HistoryRoutes {
                     Translation.members(noun.shape(), event.change()),
                     event.cause() == null ? null : event.cause().by(),
                     CauseView.of(event.cause()),
+                    TransactionRing.idOf(event),
                     event.hash());
         }
     }
@@ -124,7 +132,7 @@ public final class HistoryRoutes {
         return Reply.json(200, new History(entries.toList(), next));
     }
 
-    private static KontorException unknown(NounModel noun, String id) {
+    static KontorException unknown(NounModel noun, String id) {
         return new KontorException(Code.NOT_FOUND, "there has never been any " + noun.name() + " '" + id + "'");
     }
 
