@@ -59,3 +59,15 @@ tests:
           - { labels: '{alertname="KontorBackupBehind", instance="a"}', value: 1 }
           - { labels: '{alertname="KontorBackupFailing", instance="a"}', value: 1 }
       - { eval_time: 25m, expr: ALERTS }
+
+  - name: a reservation that stays for ten minutes, and an old one that a restart settles
+    interval: 1m
+    input_series:
+      - { series: 'kontor_node_oldest_reservation_seconds{instance="a"}', values: 0x10 60+60x9 0x10 }
+      - { series: 'kontor_node_oldest_reservation_seconds{instance="b"}', values: 0x14 3600 0x15 }
+    promql_expr_test:
+      - { eval_time: 9m, expr: ALERTS }
+      - eval_time: 15m
+        expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        exp_samples: [{ labels: '{alertname="KontorReservationStays", instance="a"}', value: 1 }]
+      - { eval_time: 25m, expr: ALERTS }

@@ -106,6 +106,14 @@ groups:
           summary: "{{ $value | humanize }} messages of {{ $labels.instance }} wait for other shards"
           description: "Some shards are not up, or cannot keep up; see kontor_node_shards_up."
 
+      - alert: KontorReservationStays
+        expr: kontor_node_oldest_reservation_seconds > 60
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "A transaction has reserved an entity of {{ $labels.instance }} for {{ $value | humanizeDuration }}"
+          description: "Other writes to it wait. Check GET /health/ready on every node; ./kontor doctor names the entity and the run."
+
       - alert: KontorOverloaded
         expr: sum by (instance) (rate(kontor_http_requests_seconds_count{status="503"}[5m])) > 1
         for: 5m

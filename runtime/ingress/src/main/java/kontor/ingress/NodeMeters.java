@@ -42,6 +42,7 @@ public final class NodeMeters implements Meters {
     private final Counter events;
     private final Timer commits;
     private final Timer reads;
+    private final Timer entityWaits;
 
     /** Meters that are looked up by a name in the model. */
     private record MetersByName<T>(Map<String, T> known, T other, Function<String, T> meter) {
@@ -59,7 +60,13 @@ public final class NodeMeters implements Meters {
     }
 
     private record RuleMeters(
-            Map<RunState, Counter> ended, Counter retries, Counter skipped, Timer duration, AtomicLong queued) {}
+            Map<RunState, Counter> ended,
+            Counter retries,
+            Counter skipped,
+            Timer duration,
+            AtomicLong queued,
+            Counter committed,
+            Counter refused) {}
 
     /** Creates the model's meters, all at zero, without tracing. */
     public NodeMeters(Model model) {
@@ -78,6 +85,7 @@ public final class NodeMeters implements Meters {
         events = counter("journal.events", "Events in records of shards that are durable");
         commits = timer("store.commit", "How long the store took to make a batch of writes durable", Buckets.SHORT);
         reads = timer("store.read", "How long the store took to answer", Buckets.SHORT);
+        entityWaits = timer("transaction.wait", "How long a transaction waited for a reserved entity", Buckets.SHORT);
         add(model);
     }
 
@@ -111,7 +119,12 @@ public final class NodeMeters implements Meters {
                 .description("Runs that flow control holds back")
                 .tag("rule", rule)
                 .register(registry);
-        return new RuleMeters(ended, retries, skipped, took, queued);
+        return new RuleMeters(
+                ended, retries, skipped, took, queued, transactions(rule, "committed"), transactions(rule, "refused"));
+    }
+
+    private Counter transactions(String rule, String outcome) {
+        return counter("transactions", "Transactions that were decided", "rule", rule, "outcome", outcome);
     }
 
     private Counter counter(String name, String description, String... tags) {
@@ -215,6 +228,17 @@ public final class NodeMeters implements Meters {
                             outcome.word()));
         }
         return timers;
+    }
+
+    @Override
+    public void transacted(String rule, boolean committed) {
+        var of = rules.get(rule);
+        (committed ? of.committed : of.refused).increment();
+    }
+
+    @Override
+    public void waitedForEntity(Duration time) {
+        entityWaits.record(time);
     }
 
     @Override

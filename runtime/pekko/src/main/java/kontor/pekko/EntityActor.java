@@ -299,6 +299,11 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         }
 
         @Override
+        public void waited(Duration time) {
+            node.status().meters().waitedForEntity(time);
+        }
+
+        @Override
         public void askOwner(String owner, Value value) {
             report(AskPattern.<Routed, Object>ask(
                             node.region(),

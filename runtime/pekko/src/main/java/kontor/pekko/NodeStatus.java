@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import kontor.kernel.port.Meters;
@@ -33,6 +34,8 @@ final class NodeStatus {
     private final AtomicIntegerArray live;
     private final AtomicIntegerArray outgoing;
     private final AtomicIntegerArray backlog;
+    private final AtomicIntegerArray reserved;
+    private final AtomicLongArray reservedSeconds;
     private final Map<Integer, Map<String, Long>> queued = new ConcurrentHashMap<>();
     private final Meters meters;
 
@@ -40,6 +43,8 @@ final class NodeStatus {
         this.live = new AtomicIntegerArray(shards);
         this.outgoing = new AtomicIntegerArray(shards);
         this.backlog = new AtomicIntegerArray(shards);
+        this.reserved = new AtomicIntegerArray(shards);
+        this.reservedSeconds = new AtomicLongArray(shards);
         this.meters = meters;
     }
 
@@ -57,6 +62,7 @@ final class NodeStatus {
     void down(int shard) {
         up.remove(shard);
         setGauges(shard, 0, 0, 0);
+        reserved(shard, 0, Duration.ZERO);
         queued(shard, Map.of());
     }
 
@@ -73,6 +79,12 @@ final class NodeStatus {
         backlog.set(shard, due);
         live.set(shard, runs);
         outgoing.set(shard, envelopes);
+    }
+
+    /** Sets the number of a shard's entities that transactions have reserved, and the age of the oldest reservation. */
+    void reserved(int shard, int entities, Duration longest) {
+        reserved.set(shard, entities);
+        reservedSeconds.set(shard, longest.toSeconds());
     }
 
     /** Sets the number of a shard's runs that wait at a gate, by rule. */
@@ -162,7 +174,13 @@ final class NodeStatus {
         metrics.put("outbox_envelopes", (double) sum(outgoing));
         metrics.put("due_backlog", (double) sum(backlog));
         metrics.put("runs_queued", (double) queued());
+        metrics.put("reserved_entities", (double) sum(reserved));
+        metrics.put("oldest_reservation_seconds", (double) max(reservedSeconds));
         return metrics;
+    }
+
+    private static long max(AtomicLongArray shards) {
+        return IntStream.range(0, shards.length()).mapToLong(shards::get).max().orElse(0);
     }
 
     private static int sum(AtomicIntegerArray shards) {

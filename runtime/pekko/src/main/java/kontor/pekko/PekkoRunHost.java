@@ -206,9 +206,12 @@ final class PekkoRunHost implements RunHost {
         node.status().meters().began(kind);
     }
 
-    // A connector call and a business's own code get their own spans, one for each attempt.
     @Override
     public void stepped(StepRecord step) {
+        if (StepKind.TRANSACTION.is(step)) {
+            node.status().meters().transacted(ticket.run().rule(), step.outcome() instanceof Outcome.Done);
+        }
+        // A connector call and a business's own code get their own spans, one for each attempt.
         if (traces.isRecorded() && !StepKind.of(step).callsOutside()) {
             traces.spans().over(traces.trace().step(step));
         }

@@ -203,6 +203,11 @@ final class ShardActor {
             runs.look();
             var machine = driver.machine();
             node.status().setGauges(shard, machine.liveRuns(), machine.outgoing(), machine.backlog());
+            node.status()
+                    .reserved(
+                            shard,
+                            machine.reservations(),
+                            incarnation.reserved().longest(now));
             node.status().queued(shard, machine.queued());
             if (node.settings().clustered()) {
                 checkOwner();

@@ -1,5 +1,6 @@
 package kontor.kernel.entity;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -59,6 +60,10 @@ public final class EntityMachine {
     private boolean isInherited;
 
     private EntityInput.@Nullable Commit commit;
+
+    /** When the last reservation ended. */
+    private Instant freedAt = Instant.MIN;
+
     private EntityState state;
     private Phase phase = new Phase.Ready();
     private int releases;
@@ -109,6 +114,9 @@ public final class EntityMachine {
         default void applied(Reservation reservation) {
             throw new UnsupportedOperationException(getClass().getName() + " takes no part in transactions");
         }
+
+        /** Reports how long a step of a transaction has waited for the reservations of others; for metrics. */
+        default void waited(Duration time) {}
 
         /** Takes the entity out of memory. */
         void stop();
@@ -161,7 +169,7 @@ public final class EntityMachine {
                                 : new Step(step.request().to(noun), step.caller()),
                         now);
             case EntityInput.Commit decided when isReservedFor(decided.transaction()) -> commit = decided;
-            case EntityInput.Unreserve(var transaction) when isReservedFor(transaction) -> unreserve();
+            case EntityInput.Unreserve(var transaction) when isReservedFor(transaction) -> unreserve(now);
             case Holds question -> questions.add(question);
             case EntityInput.Stop _ -> stopping = true;
             case EntityInput.Released(var caller, var answer) -> released(caller, answer);
@@ -275,6 +283,10 @@ public final class EntityMachine {
     }
 
     private void begin(EntityRequest request, Instant now) {
+        var arrived = arrivals.get(steps.element());
+        if (arrived != null && arrived.isBefore(freedAt)) {
+            host.waited(Duration.between(arrived, freedAt));
+        }
         // A transaction that is tried again has had no effect.
         if (preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {
             phase = new Phase.LookingUp();
@@ -402,7 +414,8 @@ public final class EntityMachine {
     }
 
     // The claims of a committed change are the entity's own by now.
-    private void unreserve() {
+    private void unreserve(Instant now) {
+        freedAt = now;
         var unused = Reservations.gained(noun, state, Objects.requireNonNull(reservation));
         reservation = null;
         commit = null;

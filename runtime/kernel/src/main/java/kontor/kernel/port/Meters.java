@@ -40,6 +40,12 @@ public interface Meters {
      */
     default void called(String connector, String operation, Called outcome, long nanos) {}
 
+    /** A transaction of a rule has been committed, or else refused. */
+    default void transacted(String rule, boolean committed) {}
+
+    /** A transaction has waited this long for an entity that others had reserved. */
+    default void waitedForEntity(Duration time) {}
+
     /** A data source of {@code api.sql} is set up. */
     default void pooled(String source, Connections connections) {}
 

@@ -1,5 +1,8 @@
 package kontor.kernel.shard;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -30,6 +33,14 @@ public final class ReservedEntities {
     /** Returns the reservation of an entity, or null. */
     public @Nullable Reservation of(NounModel noun, String id) {
         return reservations.isEmpty() ? null : reservations.get(Reservation.nameOf(noun.firstName(), id));
+    }
+
+    /** Returns how long ago the oldest reservation was asked for; zero if there is none. */
+    public Duration longest(Instant now) {
+        var oldest = reservations.values().stream().map(Reservation::askedAt).min(Comparator.naturalOrder());
+        return oldest.filter(now::isAfter)
+                .map(since -> Duration.between(since, now))
+                .orElse(Duration.ZERO);
     }
 
     /** Appends a reservation to the log. */
