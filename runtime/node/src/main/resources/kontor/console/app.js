@@ -80,7 +80,7 @@ function page({ parts, query }) {
     case "db": {
       const [noun, ...row] = rest;
       if (!noun) return h(Nouns);
-      return row.length ? h(Entity, { noun, id: row.join("/"), key: id }) : h(Rows, { noun, key: noun, query });
+      return row.length ? h(Entity, { noun, id: row.join("/"), linked: Number(query.version) || null, key: `${id}?${query.version}` }) : h(Rows, { noun, key: noun, query });
     }
     case "deliveries":
       return h(Deliveries, { query });

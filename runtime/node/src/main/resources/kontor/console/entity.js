@@ -10,6 +10,7 @@ import { Value } from "./values.js";
 import { Cause } from "./events.js";
 import { may } from "./access.js";
 import { Next } from "./forecast.js";
+import { OtherChanges } from "./transactions.js";
 
 const PAGE = 200;
 const MAX_EVENTS = 2000;
@@ -62,9 +63,9 @@ function near(events, at) {
 
 const gone = (e) => ([404, 410].includes(e.status) ? { state: null, detail: e.message, version: e.body.version } : Promise.reject(e));
 
-export function Entity({ noun, id }) {
+export function Entity({ noun, id, linked }) {
   const path = `/db/${encode(noun)}/id/${encode(id)}`;
-  const [version, setVersion] = useState(null);
+  const [version, setVersion] = useState(linked);
   const [replayed, setReplayed] = useState(null);
   const [editing, setEditing] = useState(null);
   const { data: layout } = useLayout(noun);
@@ -72,7 +73,12 @@ export function Entity({ noun, id }) {
   const { events, error: lost, first, earlier } = useHistory(path, now?.version || 0);
   const last = events.length ? events[events.length - 1].version : 0;
   const at = version ?? last;
-  const event = events.find((one) => one.version === at);
+  const loaded = events.find((one) => one.version === at);
+  // A link may name a version that is older than the loaded part of the history.
+  const isOlder = at < first;
+  const { data: older } = useLoad((signal) => (isOlder ? get(`${path}/history`, { cursor: at - 1, limit: 1 }, signal) : Promise.resolve(null)), [path, isOlder && at]);
+  const event = loaded ?? older?.items.find((one) => one.version === at);
+  const listed = event && !loaded ? [event] : near(events, at);
   const as = (number, signal) => (number > 0 ? get(path, { version: number }, signal).catch(gone) : Promise.resolve(null));
   const { data: then, error: unread } = useLoad((signal) => as(at, signal), [path, at]);
   const { data: before } = useLoad((signal) => as(at - 1, signal), [path, at]);
@@ -105,7 +111,7 @@ export function Entity({ noun, id }) {
           "div",
           { class: "slider" },
           h("span", null, `Version ${at} of ${last}`),
-          h("input", { type: "range", min: first, max: last, value: at, "aria-label": "Version", onInput: (e) => setVersion(Number(e.target.value) === last ? null : Number(e.target.value)) }),
+          h("input", { type: "range", min: Math.min(first, at), max: last, value: at, "aria-label": "Version", onInput: (e) => setVersion(Number(e.target.value) === last ? null : Number(e.target.value)) }),
           event ? h(Time, { at: event.time }) : null,
         )
       : null,
@@ -123,7 +129,7 @@ export function Entity({ noun, id }) {
         null,
         may("everything") ? h(Next, { id }) : null,
         h("h2", null, "History"),
-        h("ol", { class: "timeline", reversed: true }, near(events, at).map((one) => h(HistoryEntry, { key: one.version, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
+        h("ol", { class: "timeline", reversed: true }, listed.map((one) => h(HistoryEntry, { key: one.version, path, id, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
         first > 1 ? h("p", null, h("button", { onClick: earlier }, "Load earlier versions"), h("span", { class: "faint" }, ` before ${first}`)) : null,
       ),
     ),
@@ -150,7 +156,7 @@ function show(value) {
   return typeof value === "object" && !isNumber(value) ? h("code", null, text(value)) : String(value);
 }
 
-function HistoryEntry({ event, now, onChoose }) {
+function HistoryEntry({ path, id, event, now, onChoose }) {
   const changed = Object.entries(event.change || {}).filter(([name]) => event.version > 1 || name !== "id");
   return h(
     "li",
@@ -160,5 +166,7 @@ function HistoryEntry({ event, now, onChoose }) {
     h(Time, { at: event.time }),
     h("div", null, "because of ", h(Cause, { cause: event.cause ? { ...event.cause, by: event.by || event.cause.by } : null })),
     changed.length ? h("div", { class: "faint" }, changed.slice(0, 8).map(([name, value]) => h("div", { key: name }, `${name}: `, show(value))), changed.length > 8 ? `and ${changed.length - 8} more` : null) : null,
+    event.transaction && now ? [h("div", { title: event.transaction }, "In the same transaction:"), h(OtherChanges, { path, id, event })] : null,
+    event.transaction && !now ? h("button", { onClick: onChoose }, "Show the transaction") : null,
   );
 }

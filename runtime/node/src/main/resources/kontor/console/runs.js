@@ -8,6 +8,7 @@ import { buttons, offered } from "./operations.js";
 import { counted, runStates } from "./overview.js";
 import { Release, useReleases } from "./releases.js";
 import { Talks } from "./talk.js";
+import { Writes, isNotMet, writtenBy } from "./transactions.js";
 
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
@@ -85,7 +86,7 @@ function Step({ step, from, length }) {
   const end = (step.endedAt ? new Date(step.endedAt) : Date.now()) - from;
   const left = `${(100 * start) / length}%`;
   const width = `${Math.max(0.4, (100 * (end - start)) / length)}%`;
-  const refused = step.error !== undefined && step.error !== null;
+  const refused = step.error !== undefined && step.error !== null && !isNotMet(step);
   return h(
     "li",
     null,
@@ -96,10 +97,11 @@ function Step({ step, from, length }) {
         "summary",
         null,
         h("span", { class: "faint number" }, step.index),
-        h("span", null, h("strong", null, step.kind), " ", step.kind === "branch" && step.request ? h("a", { href: link.run(step.request.run) }, `item ${step.target}`) : step.target),
+        h("span", null, h("strong", null, step.kind), " ", step.kind === "branch" && step.request ? h("a", { href: link.run(step.request.run) }, `item ${step.target}`) : (writtenBy(step) ?? step.target)),
         h("span", { class: "track" }, h("i", { class: step.endedAt ? (refused ? "refused" : "") : "open", style: { left, width } })),
         h("span", { class: "faint" }, step.endedAt ? span(end - start) : "in progress", step.attempts > 1 ? ` ×${step.attempts}` : ""),
       ),
+      h(Writes, { step }),
       step.hidden
         ? h("p", { class: "faint" }, "Request and result need the permission ", h("code", null, step.hidden), ".")
         : h("div", { class: "pair" }, h("div", null, h("span", { class: "faint" }, "Request"), h(Json, { value: step.request })), h("div", null, h("span", { class: "faint" }, "Result"), h(Json, { value: step.result ?? step.error ?? null }))),
@@ -159,7 +161,7 @@ export function RunPage({ id }) {
 
 /** Says what a run that was cancelled without undo has left behind. */
 function InEffect({ count, steps, undos }) {
-  const named = steps.map((step) => `${step.kind} ${step.target}`).join(", ");
+  const named = steps.map((step) => `${step.kind} ${step.target}`.trim()).join(", ");
   return h(
     "p",
     { class: "card in-effect" },

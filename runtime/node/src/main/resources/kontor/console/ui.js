@@ -134,7 +134,7 @@ export const link = {
     const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
     return `#/db/${encode(noun)}${given ? `?${given}` : ""}`;
   },
-  entity: (noun, id) => `#/db/${encode(noun)}/${encode(id)}`,
+  entity: (noun, id, version) => `#/db/${encode(noun)}/${encode(id)}${version ? `?version=${version}` : ""}`,
 };
 
 export function short(text, length = 28) {
