@@ -52,10 +52,12 @@ final class StoreChecks {
         var configured = config.store();
         try (var store = PersonalStore.ofCommand(configured.asItIs(config.site()), config.personalKeys())) {
             NodePresence.requireUnmarked(store);
-            store.adopt(candidate.modelIn(store));
+            var model = candidate.modelIn(store);
+            store.adopt(model);
             var checks = new ArrayList<>(configured.examine(config.site()));
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
+            checks.add(ReservationCheck.of(store.inner(), model));
             checks.addAll(pause(store));
             checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             checks.addAll(databases(store));
