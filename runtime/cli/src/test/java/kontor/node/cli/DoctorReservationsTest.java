@@ -69,7 +69,7 @@ final class DoctorReservationsTest {
     @Test
     void anOldReservationOfARunningClusterFails() throws Exception {
         sharePostgres();
-        new Stage(folder, jar, settings).close();
+        sellASeat();
         write("ada", reservation("Wallet", "ada"));
 
         // A node that is running, but has not started the entity's shard.
@@ -106,10 +106,16 @@ final class DoctorReservationsTest {
                 .formatted(SHARDS, FreePorts.one(), folder.resolve("keys"), store);
     }
 
-    private void isSettledByAStart() throws Exception {
+    private void sellASeat() throws Exception {
         try (var stage = new Stage(folder, jar, settings)) {
-            Theatre.sell(new Caller(stage.node().url(), ""), "ada", "a1");
+            var caller = new Caller(stage.node().url(), "");
+            Theatre.sell(caller, "ada", "a1");
+            assertThat(caller.get("/db/Wallet/ada/transaction").each("id")).containsExactly("a1", "ada");
         }
+    }
+
+    private void isSettledByAStart() throws Exception {
+        sellASeat();
         write("ada", reservation("Wallet", "ada"));
 
         var check = doctor();
