@@ -261,9 +261,8 @@ public final class EntityMachine {
     }
 
     private void begin(EntityRequest request, Instant now) {
-        var arrived = arrivals.get(steps.element());
-        if (arrived != null && arrived.isBefore(freedAt)) {
-            host.waited(Duration.between(arrived, freedAt));
+        if (steps.preparing() != null && steps.arrival().isBefore(freedAt)) {
+            host.waited(Duration.between(steps.arrival(), freedAt));
         }
         // A transaction that is tried again has had no effect.
         if (steps.preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {

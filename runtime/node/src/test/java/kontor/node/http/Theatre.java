@@ -30,7 +30,7 @@ public final class Theatre {
                             try {
                                 buy(wish.payer(), wish.seats());
                             } catch (KontorException refusal) {
-                                // A refused step is recorded only if the rule continues.
+                                // The run completes, and its step shows the refusal.
                             }
                         });
 
