@@ -14,6 +14,11 @@ import kontor.kernel.port.Gateway;
 import kontor.pekko.words.Cup;
 import kontor.sdk.words.Index;
 import kontor.store.journal.StoreExtension;
+import kontor.testkit.FreePorts;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Several nodes in one process, over one store, talking over the loopback. */
 final class LocalCluster implements AutoCloseable {
@@ -61,6 +66,27 @@ final class LocalCluster implements AutoCloseable {
                 system -> StoreExtension.get(system).install(port0, PekkoNode.CLOCK));
         nodes.add(node);
         return node;
+    }
+
+    /** A member without roles, which hosts no shards. */
+    static ActorSystem<Void> earlierVersion(int seed) {
+        var patience = Duration.ofMinutes(1);
+        var settings = new NodeSettings(SHARDS, 100, 100, 4, patience, patience, patience, true);
+        var cluster = new ClusterSettings(
+                "127.0.0.1",
+                FreePorts.one(),
+                "127.0.0.1",
+                List.of("127.0.0.1:" + seed),
+                null,
+                "0.9.0",
+                "memory",
+                patience);
+        var config =
+                ConfigFactory.parseString("pekko.cluster.roles = []").withFallback(SystemConfig.of(settings, cluster));
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(config), new LiveModel(MODEL));
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "kontor", setup);
+        new Membership(system, cluster).join(null);
+        return system;
     }
 
     static void awaitReady(PekkoNode node) {

@@ -2,7 +2,6 @@ package kontor.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +15,6 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.run.RunState;
 import kontor.pekko.words.Cup;
 import kontor.testkit.FreePorts;
-import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,7 +105,7 @@ final class ManyWaitsTest {
             int port = FreePorts.one();
             var node = cluster.start(port, port);
             LocalCluster.awaitReady(node);
-            var earlier = earlierVersion(port);
+            var earlier = LocalCluster.earlierVersion(port);
             try {
                 FaultyNode.await("two members", () -> node.gateway().members().size() == 2);
                 cluster.store().beLikeAnEarlierVersion();
@@ -130,26 +125,5 @@ final class ManyWaitsTest {
                 earlier.getWhenTerminated().toCompletableFuture().join();
             }
         }
-    }
-
-    /** A member without roles, which hosts no shards. */
-    private static ActorSystem<Void> earlierVersion(int seed) {
-        var patience = Duration.ofMinutes(1);
-        var settings = new NodeSettings(LocalCluster.SHARDS, 100, 100, 4, patience, patience, patience, true);
-        var cluster = new ClusterSettings(
-                "127.0.0.1",
-                FreePorts.one(),
-                "127.0.0.1",
-                List.of("127.0.0.1:" + seed),
-                null,
-                "0.9.0",
-                "memory",
-                patience);
-        var config =
-                ConfigFactory.parseString("pekko.cluster.roles = []").withFallback(SystemConfig.of(settings, cluster));
-        var setup = ActorSystemSetup.create(BootstrapSetup.create(config), new LiveModel(LocalCluster.MODEL));
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "kontor", setup);
-        new Membership(system, cluster).join(null);
-        return system;
     }
 }

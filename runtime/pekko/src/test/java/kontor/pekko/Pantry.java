@@ -89,6 +89,17 @@ public final class Pantry implements Business {
         db.create($.Jar, jar);
     });
 
+    final Rule poured = on($.Jar.poured, use -> {
+        db.atomically(tx -> {
+            tx.upsert($.Jar, use.jar(), $.Jar.count.minus(use.amount()));
+            tx.upsert($.Jar, "jug", $.Jar.count.plus(use.amount()));
+        });
+    });
+
+    final Rule emptied = on($.Jar.emptied, use -> {
+        db.tryUpdate($.Jar, use.jar(), where($.Jar.count.is((long) use.amount())), $.Jar.count.to(0L));
+    });
+
     // The shelves are spread over the shards.
     final Rule shelved = on($.Jar.shelved, use -> {
         for (int shelf = 0; shelf < use.amount(); shelf++) {

@@ -35,7 +35,9 @@ public record Jar(String id, long count, @Nullable Object label, List<String> la
         "rationed",
         "divided",
         "rushed",
-        "shelved"
+        "shelved",
+        "poured",
+        "emptied"
     })
     public record Use(@Subject String jar, int amount) {}
 
