@@ -13,6 +13,7 @@ import static kontor.testkit.contract.StoreFixtures.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,11 +26,13 @@ import kontor.kernel.archive.ItemSink;
 import kontor.kernel.archive.Items;
 import kontor.kernel.archive.Key;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Ids;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.where.Filter;
 import kontor.testkit.memory.MemoryStore;
 import org.junit.jupiter.api.Test;
@@ -44,9 +47,31 @@ public interface ArchiveContract extends StoreUnderTest {
         return store;
     }
 
+    /** Returns a shard with its rows of flow control and transactions sorted, because a store may give them in any order. */
+    private ShardSnapshot snapshot(Store store, int shard) {
+        var read = got(store.shard(shard, at(100_000_000)));
+        var flow =
+                read.flow().stream().sorted(Comparator.comparing(FlowRow::name)).toList();
+        return new ShardSnapshot(
+                read.shard(),
+                read.sequence(),
+                read.active(),
+                read.pending(),
+                read.outbox(),
+                read.posted(),
+                read.taken(),
+                read.delayed(),
+                read.each(),
+                read.schedules(),
+                read.waiting(),
+                read.pages(),
+                flow,
+                read.sleepers());
+    }
+
     private void answersLike(Store other) {
         for (int shard = 0; shard < SHARDS; shard++) {
-            assertThat(got(store().shard(shard, at(100_000_000)))).isEqualTo(got(other.shard(shard, at(100_000_000))));
+            assertThat(snapshot(store(), shard)).isEqualTo(snapshot(other, shard));
         }
         for (var id : List.of("a", "p", "gone")) {
             assertThat(got(store().entity("Thing", id))).isEqualTo(got(other.entity("Thing", id)));

@@ -43,7 +43,8 @@ public final class ArchiveFixtures {
     static final int SHARD = 3;
     static final Store.Claim CLAIM = claim("a", "Ada", 7);
 
-    private static final Stored A = created("a", "{'id': 'a', 'name': 'Ada', 'price': 1.50, 'tags': ['x']}", 1);
+    private static final Stored A =
+            StoreFixtures.createdInTransaction("a", "{'id': 'a', 'name': 'Ada', 'price': 1.50, 'tags': ['x']}", 1);
     private static final Stored PENDING =
             created("p", "{'id': 'p', 'name': 'Pia'}", 2, new Stored.Caused(message("caused", "p", 2), true));
     private static final RunRecord SLEEPER =
@@ -96,7 +97,9 @@ public final class ArchiveFixtures {
     }
 
     private static Write second() {
-        return record(2, new ShardEvent.Accepted(message("m-2", "x", 7), List.of()));
+        var events = new ArrayList<ShardEvent>(List.of(new ShardEvent.Accepted(message("m-2", "x", 7), List.of())));
+        StoreFixtures.transactionRows().forEach(row -> events.add(new ShardEvent.FlowMoved(row.name(), row)));
+        return new ShardRecord(SHARD, 2, 1, events);
     }
 
     /** Returns writes that change an item of each kind in a store that was filled. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.GateEntry;
 import kontor.kernel.flow.GateId;
@@ -20,7 +21,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import org.junit.jupiter.api.Test;
 
-/** The rows of flow control. */
+/** The rows of flow control and of transactions. */
 public interface FlowContract extends StoreUnderTest {
     private static ShardEvent put(FlowRow row) {
         return new ShardEvent.FlowMoved(row.name(), row);
@@ -61,5 +62,17 @@ public interface FlowContract extends StoreUnderTest {
                 3, new GateSignal.Inherit(heirs, BatchSteps.members(heirs, at(1)), RunState.RUNNING, null, turn));
         record(0, 1, put(notice));
         assertThat(got(store().shard(0, at(0))).flow()).containsExactly(notice);
+    }
+
+    @Test
+    default void aTransactionThatIsUnderWayKeepsItsRowsAndItsEventsKeepTheirLink() {
+        var rows = StoreFixtures.transactionRows();
+        record(0, 1, rows.stream().map(FlowContract::put).toArray(ShardEvent[]::new));
+        write(StoreFixtures.createdInTransaction("a", "{'id':'a'}", 1));
+
+        assertThat(got(store().shard(0, at(0))).flow()).containsExactlyInAnyOrderElementsOf(rows);
+        assertThat(got(store().history("Thing", "a", 0, 9)))
+                .map(event -> Objects.requireNonNull(event.cause()).transaction())
+                .containsExactly(StoreFixtures.LINK);
     }
 }

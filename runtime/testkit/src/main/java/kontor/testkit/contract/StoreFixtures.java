@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kontor.kernel.entity.Decision;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityCommand;
@@ -12,10 +13,15 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.Stored.Caused;
+import kontor.kernel.flow.FlowRow;
+import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Cause;
+import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.message.TransactionLink;
+import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -38,7 +44,24 @@ public final class StoreFixtures {
     /** A {@code traceparent}, which every stored cause must preserve. */
     static final String PLACE = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
+    /** The link of a transaction, which every store must preserve. */
+    static final TransactionLink LINK =
+            new TransactionLink(new EntityVersion("Thing", "Zoë/1", 5_000_000_000L), Map.of());
+
     private StoreFixtures() {}
+
+    /** Returns a row of each kind that a transaction leaves in a shard while it is under way. */
+    static List<FlowRow> transactionRows() {
+        var cause = Cause.ofStep("r-1", 1).partOf(new TransactionLink(null, Map.of("Order/o", List.of("person"))));
+        var change = new TransactionRow.PlannedChange(thing("{'id':'a','price':2.50}"), List.of("price"), 1, at(5));
+        var links = List.of(
+                new TransactionSignal.Link(new EntityVersion("Thing", "a", 3), new EntityVersion("Thing", "p", 2)));
+        return List.of(
+                new TransactionRow.Reservation("r-1.f", 3, new EntityVersion("Thing", "a", 2), cause, change, at(6)),
+                new TransactionRow.Reservation("r-1.f", 3, new EntityVersion("Thing", "read", 1), cause, null, at(6)),
+                new TransactionRow.Committing(new TransactionSignal.Commit("r-1.f", 3, links)),
+                new TransactionRow.Decision("r-1.f", "r-1", List.of(1, 3)));
+    }
 
     /** A noun of a record. */
     public static <E> NounModel noun(String name, Class<E> type) {
@@ -62,8 +85,20 @@ public final class StoreFixtures {
     /** Returns the write that results from applying a command to an entity, on the shard of its id. */
     public static Stored stored(
             NounModel noun, String id, EntityState before, EntityCommand command, long second, Caused... caused) {
+        return stored(noun, id, before, command, null, second, caused);
+    }
+
+    private static Stored stored(
+            NounModel noun,
+            String id,
+            EntityState before,
+            EntityCommand command,
+            @Nullable TransactionLink link,
+            long second,
+            Caused... caused) {
         var key = new StepKey("run-" + second, (int) second, "hash-" + second);
-        var cause = new Cause("message-" + second, "Thing.asked", "run-" + second, "Rule.of", 3, null, PLACE);
+        var cause =
+                new Cause("message-" + second, "Thing.asked", "run-" + second, "Rule.of", 3, null, PLACE).partOf(link);
         return switch (Entities.decide(noun, id, before, command, new Entities.Asked(key, cause, at(second)))) {
             case Decision.Happens(var event, var after) ->
                 new Stored(noun.name(), id, Ids.shard(id, SHARDS), 1, event, before, after, List.of(caused));
@@ -76,6 +111,12 @@ public final class StoreFixtures {
         var fields = thing(json);
         fields.put("id", id);
         return stored(THING, id, EntityState.NONE, new EntityCommand.Create(fields), second, caused);
+    }
+
+    /** The creation of a thing by a transaction, whose event has the {@link #LINK}. */
+    static Stored createdInTransaction(String id, String json, long second) {
+        var create = new EntityCommand.Create(thing(json).put("id", id));
+        return stored(THING, id, EntityState.NONE, create, LINK, second);
     }
 
     /** An update of some fields of a thing. */
