@@ -51,6 +51,9 @@ public final class KontorNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
+    /** A transaction that cannot be applied must not keep away the operator who would repair it. */
+    private static final Duration COMMITS_TIMEOUT = Duration.ofSeconds(20);
+
     private final NodeConfig config;
     private final PersonalStore store;
     private final PekkoNode pekko;
@@ -176,6 +179,13 @@ public final class KontorNode implements AutoCloseable {
                     Code.NOT_READY_IN_TIME,
                     "the node is not ready after " + START_TIMEOUT.toSeconds() + " s: "
                             + pekko.gateway().notReady() + "; see the log");
+        }
+        // Otherwise the first readers of a restored or restarted store could see a part of a transaction.
+        if (!pekko.awaitRecoveredCommits(COMMITS_TIMEOUT)) {
+            LOG.warn(
+                    "a transaction that was committed before this start is not fully applied after {} s, so lists and sums"
+                            + " may show only a part of it; the node starts anyway. Run ./kontor doctor",
+                    COMMITS_TIMEOUT.toSeconds());
         }
     }
 

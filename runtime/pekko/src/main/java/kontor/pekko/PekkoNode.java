@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
@@ -306,6 +308,31 @@ public final class PekkoNode implements AutoCloseable {
             Thread.sleep(5);
         }
         return true;
+    }
+
+    /**
+     * Waits until every transaction that was committed before its shard started has been applied to all its entities.
+     * Returns false on a timeout.
+     */
+    public boolean awaitRecoveredCommits(Duration limit) throws InterruptedException {
+        var until = System.nanoTime() + limit.toNanos();
+        var shards = IntStream.range(0, context.settings().shards()).boxed().toList();
+        for (shards = stillApplying(shards); !shards.isEmpty(); shards = stillApplying(shards)) {
+            if (System.nanoTime() > until) {
+                return false;
+            }
+            Thread.sleep(20);
+        }
+        return true;
+    }
+
+    private List<Integer> stillApplying(List<Integer> shards) {
+        var answers = new TreeMap<Integer, CompletionStage<Boolean>>();
+        for (int shard : shards) {
+            answers.put(shard, ShardProbe.ping(system, context.region(), shard).exceptionally(_ -> false));
+        }
+        answers.values().removeIf(Futures::await);
+        return List.copyOf(answers.keySet());
     }
 
     /** Waits until no rule body is executing. Returns false on a timeout. */

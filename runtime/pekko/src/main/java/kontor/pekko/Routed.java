@@ -79,7 +79,10 @@ public sealed interface Routed {
         }
     }
 
-    /** Starts the shard actor if necessary. It replies to {@code replyTo}, if given, once it is up. */
+    /**
+     * Starts the shard actor if necessary. It replies to {@code replyTo}, if given, once it is up: whether its {@link
+     * RecoveredCommits} are applied.
+     */
     record Ping(int shard, @Nullable ActorRef<Boolean> replyTo) implements ForFront {}
 
     /** Counts one use by a key against a rate, on the key's shard. */

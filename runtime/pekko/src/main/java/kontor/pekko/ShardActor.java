@@ -52,6 +52,7 @@ final class ShardActor {
     private final LocalEntities entities;
     private final RunExecutor runs;
     private final ShardDriver driver;
+    private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
     // Rate counts are never stored.
@@ -101,6 +102,7 @@ final class ShardActor {
         this.runs = new RunExecutor(node, localShard);
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
+        this.recovered = new RecoveredCommits(snapshot);
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
         node.localShards().up(localShard);
@@ -162,7 +164,7 @@ final class ShardActor {
 
     private void answer(Routed.Ping ping) {
         if (ping.replyTo() != null && runs.isOpen()) {
-            ping.replyTo().tell(true);
+            ping.replyTo().tell(recovered.areApplied());
         }
     }
 
@@ -239,6 +241,7 @@ final class ShardActor {
 
     private void written(ShardRecord record) {
         incarnation.written(record);
+        recovered.written(record);
         node.status().record(record.events());
         record.entities().forEach(stored -> EntityActor.announce(node, stored));
         driver.written();

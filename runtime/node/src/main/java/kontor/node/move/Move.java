@@ -21,6 +21,7 @@ import kontor.node.move.Mark.State;
 import kontor.node.restore.Copies;
 import kontor.node.restore.Identity;
 import kontor.node.restore.Timelines;
+import kontor.node.restore.UnappliedCommits;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -199,6 +200,7 @@ public final class Move {
                 case DATABASES -> copyDatabases(sql);
             }));
             filling.finish();
+            UnappliedCommits.remark(target).ifPresent(listener::say);
             carryRestore();
             marks.source().in(State.LEFT).write(source.plain());
             filling.allowStart();

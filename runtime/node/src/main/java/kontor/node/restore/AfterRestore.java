@@ -55,7 +55,9 @@ public final class AfterRestore {
         }
         EarlierList.carry(restored, wasPaused, abandoned == null ? restored : abandoned, restoredTo, found);
         writer.finish(summary.restore());
-        return summary.lines(keys.read(KeyRingStore.Version.FIRST).ring(), reserveInvoiceNumbers(restored, abandoned));
+        var remarks = reserveInvoiceNumbers(restored, abandoned);
+        UnappliedCommits.remark(restored).ifPresent(remarks::add);
+        return summary.lines(keys.read(KeyRingStore.Version.FIRST).ring(), remarks);
     }
 
     private static List<String> reserveInvoiceNumbers(JournalStore restored, @Nullable JournalStore abandoned) {

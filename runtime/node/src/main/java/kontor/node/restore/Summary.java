@@ -72,7 +72,7 @@ final class Summary {
         return new Restore(now, restoredTo, all, repeating, withdrawn);
     }
 
-    List<String> lines(KeyRing ring, List<String> invoices) {
+    List<String> lines(KeyRing ring, List<String> remarks) {
         var lines = new ArrayList<String>();
         var kinds = calls.entrySet().stream()
                 .map(kind -> Json.wireName(kind.getKey()) + " " + kind.getValue())
@@ -97,7 +97,7 @@ final class Summary {
             lines.add("Keys in force: " + String.join(", ", active.subList(0, Math.min(active.size(), MAX_SHOWN)))
                     + (active.size() > MAX_SHOWN ? " and more" : "") + ". Revoke again any that was revoked since.");
         }
-        lines.addAll(invoices);
+        lines.addAll(remarks);
         lines.add("The store is on a new timeline, and starts paused. Start it, read ./kontor abandoned, then"
                 + " ./kontor resume; see docs/backup.md#after-a-restore");
         return lines;

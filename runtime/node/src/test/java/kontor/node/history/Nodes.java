@@ -56,16 +56,17 @@ public final class Nodes implements AutoCloseable {
         avoidedUntil.set(node, System.nanoTime() + AVOIDED.toNanos());
     }
 
-    /** One request to one node. */
-    HttpResponse<String> exchange(int node, String method, String path, @Nullable String body, Duration timeout)
+    /** One request to one node. Headers are alternating names and values. */
+    HttpResponse<String> exchange(
+            int node, String method, String path, @Nullable String body, Duration timeout, String... headers)
             throws IOException {
         var request = HttpRequest.newBuilder(URI.create(urls.get(node) + path))
                 .timeout(timeout)
                 .header("content-type", "application/json")
-                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
-                .build();
+                .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
         try {
-            return http.send(request, BodyHandlers.ofString());
+            return http.send(
+                    (headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofString());
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
