@@ -23,6 +23,7 @@ import kontor.kernel.file.FileIds;
 import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.FileForm;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -113,6 +114,11 @@ final class EntitySealer {
     /** Encrypts a declared value. Those of its record's files that it holds are forgotten with it. */
     JsonNode sealDeclared(String person, JsonNode value, Supplier<Collection<String>> files) {
         var names = keysFor(person, value);
+        linkFiles(person, names, value, files);
+        return seals.seal(names, value);
+    }
+
+    private void linkFiles(String person, Set<String> names, JsonNode value, Supplier<Collection<String>> files) {
         for (var file : FileIds.heldIn(value, files)) {
             if (Persons.isAnonymous(person)) {
                 PersonalFiles.linkToMessage(seals.keys(), Persons.key(person), file);
@@ -120,7 +126,6 @@ final class EntitySealer {
                 PersonalFiles.link(seals.keys(), names, file);
             }
         }
-        return seals.seal(names, value);
     }
 
     private Set<String> unlessBlank(Set<String> names, JsonNode value) {
@@ -192,8 +197,32 @@ final class EntitySealer {
         }
     }
 
+    /**
+     * Takes the entities of a transaction at its decision. Their files are linked now, because a reservation that is read after
+     * an erasure no longer names them.
+     */
+    void committed(List<CommittedEntity> entities) {
+        entities.forEach(this::expect);
+        entities.stream().filter(CommittedEntity::changed).forEach(this::linkFiles);
+    }
+
+    private void linkFiles(CommittedEntity entity) {
+        var noun = model.noun(entity.noun());
+        var layout = model.personal().ofNoun(entity.noun());
+        if (noun != null && layout != null && !PersonalData.holdsCopies(noun) && FileForm.isWithin(noun.shape())) {
+            layout.forEach(
+                    entity.state(),
+                    null,
+                    (person, value) -> linkFiles(
+                            person,
+                            keysFor(person, value),
+                            value,
+                            () -> FileIds.declared(noun.shape(), entity.state()).values()));
+        }
+    }
+
     /** Notes to whom an entity belongs once its transaction has been applied. */
-    void expect(CommittedEntity entity) {
+    private void expect(CommittedEntity entity) {
         var noun = model.noun(entity.noun());
         var layout = model.personal().ofNoun(entity.noun());
         var linked = layout == null ? List.<String>of() : layout.linked(entity.state());

@@ -48,9 +48,10 @@ final class FileOwners {
 
     /** Returns those of the persons to whom the file's key is to be linked: none if it has another owner. */
     List<String> link(String file, Set<String> persons) {
-        var owner = of(file).update(before -> before.keys.isEmpty()
+        // A transaction reserves a file for only one of the persons whom it makes the entity belong to.
+        var owner = of(file).update(before -> before.keys.isEmpty() || (!before.isLinked && before.isAmong(persons))
                 ? new Owner(List.copyOf(persons), true)
-                : new Owner(before.keys, before.isLinked || before.isAmong(persons)));
+                : before);
         return owner.keys.stream().filter(persons::contains).toList();
     }
 

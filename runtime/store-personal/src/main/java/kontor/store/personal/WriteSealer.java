@@ -339,7 +339,7 @@ final class WriteSealer {
             return branch(run, step, step.outcome());
         }
         if (StepKind.TRANSACTION.is(step) && step.outcome() instanceof Outcome.Done(var answer)) {
-            CommittedEntity.in(answer).forEach(entities::expect);
+            entities.committed(CommittedEntity.in(answer));
         }
         var sealer = sealerOf(run);
         sealer.see(step);

@@ -96,8 +96,9 @@ public final class TransactionSteps {
                 .sorted(Participant.ORDER)
                 .toList();
         var files = new ArrayList<WrittenFiles>();
-        var refusal = refusalOf(participants, files);
-        var outcome = refusal == null ? reserve(participants, withOwners(participants)) : refusal;
+        var owners = owners(participants);
+        var refusal = refusalOf(participants, owners, files);
+        var outcome = refusal == null ? reserve(participants, withOwners(participants, owners)) : refusal;
         if (outcome instanceof Outcome.Refused) {
             files.forEach(WrittenFiles::release);
         }
@@ -112,9 +113,10 @@ public final class TransactionSteps {
     }
 
     /** Makes the checks that precede any write, and adds the files that they reserve. */
-    private Outcome.@Nullable Refused refusalOf(List<Participant> participants, List<WrittenFiles> files) {
+    private Outcome.@Nullable Refused refusalOf(
+            List<Participant> participants, Map<String, List<String>> owners, List<WrittenFiles> files) {
         for (var one : participants) {
-            files.add(new WrittenFiles(host, steps, one.noun(), one.id()));
+            files.add(new WrittenFiles(host, steps, one.noun(), one.id(), owners));
             var ofFiles = files.getLast().refusalOf(one.command());
             var refusal = ofFiles == null
                     ? steps.personal().refusalOf(one.noun(), one.id(), one.command())
@@ -126,8 +128,8 @@ public final class TransactionSteps {
         return null;
     }
 
-    /** Returns the causes of the participants' events. */
-    private List<Cause> withOwners(List<Participant> participants) {
+    /** Returns, by their references, the persons whom the transaction makes its entities belong to. */
+    private Map<String, List<String>> owners(List<Participant> participants) {
         var data = host.model().personal();
         var owners = new HashMap<String, List<String>>();
         for (var one : participants) {
@@ -137,6 +139,12 @@ public final class TransactionSteps {
                 owners.put(Persons.reference(request.noun(), one.id()), written);
             }
         }
+        return owners;
+    }
+
+    /** Returns the causes of the participants' events. */
+    private List<Cause> withOwners(List<Participant> participants, Map<String, List<String>> owners) {
+        var data = host.model().personal();
         return participants.stream()
                 .map(Participant::request)
                 .map(request -> {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityCommand;
@@ -30,11 +31,18 @@ final class WrittenFiles {
     private final Steps steps;
     private final NounModel noun;
     private final String id;
+    private final Map<String, List<String>> owners;
     private final List<Owned> reserved = new ArrayList<>();
 
     private record Owned(String file, String person) {}
 
     WrittenFiles(RunHost host, Steps steps, NounModel noun, String id) {
+        this(host, steps, noun, id, Map.of());
+    }
+
+    /** For a part of a transaction. The store does not know yet which {@code owners} the transaction gives to other entities. */
+    WrittenFiles(RunHost host, Steps steps, NounModel noun, String id, Map<String, List<String>> owners) {
+        this.owners = owners;
         this.host = host;
         this.steps = steps;
         this.noun = noun;
@@ -142,7 +150,7 @@ final class WrittenFiles {
         var gained = owned(layout, after);
         gained.removeAll(owned(layout, before));
         for (var one : gained) {
-            if (!host.await(host.store().reserveFile(one.file, one.person))) {
+            if (!reserve(one.file, one.person)) {
                 return new EntityAnswer.Refused(
                         Code.FILE_OF_OTHER_PERSON.id(),
                         noun.name() + " '" + id + "': " + one.file
@@ -150,9 +158,16 @@ final class WrittenFiles {
                                 + " them; upload it again, or store a copy made with StoredFile.create",
                         List.of());
             }
-            reserved.add(one);
         }
         return null;
+    }
+
+    private boolean reserve(String file, String person) {
+        var behind = owners.get(person);
+        if (behind != null) {
+            return behind.stream().anyMatch(owner -> reserve(file, owner));
+        }
+        return host.await(host.store().reserveFile(file, person)) && reserved.add(new Owned(file, person));
     }
 
     private Set<Owned> owned(Layout layout, JsonNode state) {
