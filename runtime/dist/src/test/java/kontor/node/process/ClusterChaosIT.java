@@ -149,6 +149,12 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(10)
+    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
+        transfersKeepTheirTotal();
+    }
+
+    @Test
+    @Order(11)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         allIsStillThereOnce();
     }

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import kontor.node.Patience;
+import kontor.node.history.Bank;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
@@ -70,6 +71,7 @@ abstract class ClusterUnderLoad {
         this.folder = folder;
         businesses.addAll(List.of(moreBusinesses));
         businesses.add(BusinessJar.of(folder, Ledger.class));
+        businesses.add(Bank.SOURCES.jar(folder));
         cluster = ClusterProcesses.start(folder, store, count, businesses);
         clients = cluster.clients();
         reader = new HistoryReader(clients);
@@ -182,6 +184,29 @@ abstract class ClusterUnderLoad {
         }
         for (var one : made) {
             assertThat(backups.faultsOfRestored(one)).isEmpty();
+        }
+    }
+
+    /** Kills nodes in turn among the transfers of a {@link Bank}, and restores a backup from before each kill. */
+    void transfersKeepTheirTotal() throws IOException {
+        var store = new BankStore(folder.resolve("node-0"), cluster.node(0).environment(), businesses);
+        var backups = new ArrayList<Path>();
+        try (var bank = new Bank(clients, random)) {
+            for (int kill = 0; kill < Chaos.size(1, 2 * cluster.size()); kill++) {
+                bank.awaitTransfers(20);
+                backups.add(store.backUp("bank-" + kill));
+                bank.awaitTransfers(1 + random.nextInt(20));
+                var node = cluster.node(kill % cluster.size());
+                node.kill();
+                bank.awaitTransfers(20);
+                node.restart();
+            }
+            bank.awaitTransfers(20);
+            bank.stopAndCheck();
+        }
+        store.awaitNoReservation();
+        for (var backup : backups) {
+            store.restoresWithTheSameTotal(backup);
         }
     }
 

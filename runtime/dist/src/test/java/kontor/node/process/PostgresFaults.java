@@ -178,6 +178,12 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(9)
+    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
+        transfersKeepTheirTotal();
+    }
+
+    @Test
+    @Order(10)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         allIsStillThereOnce();
     }
