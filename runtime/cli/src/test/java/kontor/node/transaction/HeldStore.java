@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
@@ -37,7 +38,7 @@ final class HeldStore {
     private final Queue<String> written = new ConcurrentLinkedQueue<>();
     private volatile @Nullable JournalStore store;
 
-    /** The next record of a shard that stores a row of some kind. */
+    /** The next record of a shard that has an event of some kind. */
     static final class Hold implements AutoCloseable {
         private final Predicate<ShardRecord> isWanted;
         private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
@@ -73,19 +74,21 @@ final class HeldStore {
 
     /** Holds a transaction when all its entities are reserved and nothing is decided. */
     Hold beforeDecision(int coordinator) {
-        return hold(coordinator, TransactionRow.Decision.class);
+        return hold(coordinator, event -> event instanceof ShardEvent.FlowMoved(var _, TransactionRow.Decision _));
     }
 
-    /** Holds a committed transaction before one shard applies it. The others go on. */
+    /** Holds a committed transaction before one shard writes its entities. The others go on. */
     Hold beforeApplying(int participant) {
-        return hold(participant, TransactionRow.Committing.class);
+        return hold(
+                participant,
+                event -> event instanceof ShardEvent.EntityWritten(var stored)
+                        && stored.event().cause() instanceof Cause cause
+                        && cause.transaction() != null);
     }
 
-    private Hold hold(int shard, Class<? extends TransactionRow> kind) {
-        var hold = new Hold(record -> record.shard() == shard
-                && record.events().stream()
-                        .anyMatch(
-                                event -> event instanceof ShardEvent.FlowMoved moved && kind.isInstance(moved.row())));
+    private Hold hold(int shard, Predicate<ShardEvent> isWanted) {
+        var hold = new Hold(
+                record -> record.shard() == shard && record.events().stream().anyMatch(isWanted));
         holds.add(hold);
         return hold;
     }
