@@ -29,13 +29,21 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class TransactionViewsTest {
     private static final String RUNS = "read:business:Theatre";
 
-    private static final Sources WITH_API = Theatre.SOURCES.edit("private static void buy(", """
+    private static final Sources WITH_API = Theatre.SOURCES
+            .edit("private static void buy(", """
             final Rule api = on($.API.called, call -> {
                 buy(call.query().get("wallet"), List.of());
                 return kontor.sdk.builtin.API.Response.ok("paid");
             });
 
-            private static void buy(""");
+            private static void buy(""")
+            // The role of a business includes the nouns that it writes, but not one that it only checks.
+            .type("theatre.Ban", "@Noun public record Ban(String id, boolean lifted) {}")
+            .edit("for (var seat : seats) {", """
+                    if (wallet.startsWith("banned")) {
+                        tx.require($.Ban, wallet, where($.Ban.lifted.is(true)));
+                    }
+                    for (var seat : seats) {""");
 
     private static TestNode node;
     private static Caller root;
@@ -111,19 +119,29 @@ class TransactionViewsTest {
 
     @Test
     void aTransactionsStepIsShownToThoseWhoMayReadAllItsNouns() {
-        var committed = "/runs/" + Theatre.sell(root, "dan", "d1");
-        var refused = "/runs/" + Theatre.buy(root, "dan", "d1");
-        var both = Theatre.as(root, RUNS, "read:Wallet", "read:Seat");
-        var cashier = Theatre.as(root, RUNS, "read:Wallet");
+        root.post("/db/Ban", "{'id':'banned-dan','lifted':true}");
+        root.post("/db/Ban", "{'id':'banned-dora','lifted':false}");
+        var committed = "/runs/" + Theatre.sell(root, "banned-dan", "d1");
+        var refused = "/runs/" + Theatre.sell(root, "banned-dora", "d2");
+        var manager = Theatre.as(root, RUNS, "read:Ban");
+        var cashier = Theatre.as(root, RUNS);
 
-        assertThat(both.get(committed).json().at("/steps/0/result").findValuesAsText("noun"))
-                .containsExactly("Seat", "Wallet");
-        assertThat(both.get(refused).at("/steps/0/error/detail")).contains("Seat 'd1'");
+        assertThat(manager.get(committed).json().at("/steps/0/result").findValuesAsText("noun"))
+                .contains("Seat", "Wallet");
+        assertThat(manager.get(refused).at("/steps/0/error/detail")).contains("Ban 'banned-dora'");
         for (var run : List.of(committed, refused)) {
             var step = cashier.get(run).json().at("/steps/0");
-            assertThat(step.path("hidden").asText()).isEqualTo("read:Seat");
-            assertThat(step.toString()).doesNotContain("d1", "dan");
+            assertThat(step.path("hidden").asText()).isEqualTo("read:Ban");
+            assertThat(step.toString()).doesNotContain("banned", "lifted");
         }
+    }
+
+    @Test
+    void theRoleOfABusinessIncludesTheNounsThatItWritesOnlyInTransactions() {
+        Theatre.sell(root, "dean", "d3");
+
+        assertThat(Theatre.as(root, RUNS).get("/db/Wallet/dean").at("/state/cents"))
+                .isEqualTo("70");
     }
 
     @Test
@@ -131,10 +149,13 @@ class TransactionViewsTest {
         Theatre.sell(root, "eve", "taken");
         var run = "/runs/" + Theatre.hold(root, "taken", "fay");
 
-        assertThat(Theatre.as(root, RUNS, "read:Seat").get(run).at("/steps/0/error/code"))
-                .isEqualTo("KON-2416");
-        assertThat(Theatre.as(root, RUNS).get(run).json().path("steps").toString())
-                .contains("read:Seat")
+        assertThat(Theatre.as(root, RUNS).get(run).at("/steps/0/error/detail")).contains("Seat 'taken'");
+        assertThat(Theatre.as(root, "operate:business:Theatre")
+                        .get(run)
+                        .json()
+                        .path("steps")
+                        .toString())
+                .contains("KON-2416", RUNS)
                 .doesNotContain("taken", "fay");
     }
 
