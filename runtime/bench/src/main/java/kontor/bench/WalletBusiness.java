@@ -1,6 +1,5 @@
 package kontor.bench;
 
-import kontor.bench.words.Wallet;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.on;
 

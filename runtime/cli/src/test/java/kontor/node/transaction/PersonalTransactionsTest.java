@@ -58,19 +58,13 @@ final class PersonalTransactionsTest {
             .type("office.BoxOffice", """
                     public final class BoxOffice implements Business {
                         final Rule sell = on($.Show.sell, sale -> {
-                            try {
-                                db.atomically(tx -> {
-                                    tx.create($.Ticket, new Ticket(sale.ticket(), sale.purchase(), sale.secret() + " holder", sale.photo()));
-                                    tx.create($.Badge, new Badge(sale.ticket(), sale.purchase(), sale.secret() + " label"));
-                                    tx.create($.Purchase, new Purchase(sale.purchase(), sale.buyer(), sale.secret() + " street"));
-                                    tx.upsert($.Buyer, sale.buyer(), $.Buyer.name.to(sale.secret() + " name"));
-                                    tx.update($.Show, sale.show(), $.Show.seats.minus(1));
-                                });
-                            } catch (KontorException refusal) {
-                                // A refused step is stored only if another follows it.
-                                db.get($.Show, sale.show());
-                                throw refusal;
-                            }
+                            db.atomically(tx -> {
+                                tx.create($.Ticket, new Ticket(sale.ticket(), sale.purchase(), sale.secret() + " holder", sale.photo()));
+                                tx.create($.Badge, new Badge(sale.ticket(), sale.purchase(), sale.secret() + " label"));
+                                tx.create($.Purchase, new Purchase(sale.purchase(), sale.buyer(), sale.secret() + " street"));
+                                tx.upsert($.Buyer, sale.buyer(), $.Buyer.name.to(sale.secret() + " name"));
+                                tx.update($.Show, sale.show(), $.Show.seats.minus(1));
+                            });
                         });
                         final Rule greet = on($.Ticket.created, ticket -> {
                             send($.Email.send, Mail.text("desk@example.com", "Sold", "To " + ticket.holder()));

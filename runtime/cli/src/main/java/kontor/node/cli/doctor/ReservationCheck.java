@@ -1,20 +1,17 @@
 package kontor.node.cli.doctor;
 
-import static kontor.kernel.port.Futures.await;
-
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.kernel.flow.FlowRow;
 import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.flow.TransactionRow.Reservation;
 import kontor.kernel.model.Model;
 import kontor.kernel.text.TimeText;
 import kontor.node.move.NodePresence;
+import kontor.node.restore.UnappliedCommits;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.Diagnosis;
@@ -31,7 +28,7 @@ final class ReservationCheck {
     private final List<Reservation> reservations;
     private final Set<String> committed;
 
-    private ReservationCheck(Model model, List<FlowRow> rows) {
+    private ReservationCheck(Model model, List<TransactionRow> rows) {
         this.model = model;
         this.reservations = only(Reservation.class, rows).stream()
                 .sorted(Comparator.comparing(Reservation::askedAt))
@@ -46,11 +43,7 @@ final class ReservationCheck {
     static Diagnosis of(JournalStore store, Model model) {
         // Reading takes a while, and a reservation may have ended by then.
         var began = PekkoNode.CLOCK.instant();
-        var rows = await(store.shards()).stream()
-                .flatMap(shard -> await(store.shard(shard, Instant.EPOCH)).flow().stream())
-                .filter(TransactionRow.class::isInstance)
-                .toList();
-        var check = new ReservationCheck(model, rows);
+        var check = new ReservationCheck(model, UnappliedCommits.rows(store));
         if (check.reservations.isEmpty()) {
             return Diagnosis.ok(NAME, "no entity is reserved");
         }
@@ -65,7 +58,7 @@ final class ReservationCheck {
         return isRunning ? check.whileRunning(staying) : check.whileStopped();
     }
 
-    private static <T> List<T> only(Class<T> type, List<FlowRow> rows) {
+    private static <T> List<T> only(Class<T> type, List<TransactionRow> rows) {
         return rows.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
