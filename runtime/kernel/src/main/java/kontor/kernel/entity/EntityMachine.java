@@ -382,7 +382,9 @@ public final class EntityMachine {
     // The claims of a committed change are the entity's own by now.
     private void unreserve(Instant now) {
         freedAt = now;
-        var unused = Reservations.gained(noun, state, Objects.requireNonNull(reservation));
+        var ended = Objects.requireNonNull(reservation);
+        steps.removeOverdue(now).forEach(step -> reply(step.caller(), new EntityAnswer.Contended(ended.transaction())));
+        var unused = Reservations.gained(noun, state, ended);
         reservation = null;
         commit = null;
         if (!unused.isEmpty()) {

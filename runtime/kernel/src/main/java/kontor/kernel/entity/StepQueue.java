@@ -1,7 +1,9 @@
 package kontor.kernel.entity;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The steps that have reached an entity, in their order. The first is the one under way. */
 final class StepQueue {
+    /** A third of the time after which a run, by default, no longer waits for the answer. */
+    private static final Duration LONGEST_TRANSACTION_WAIT = Duration.ofSeconds(10);
+
     private final Deque<Waiting> queue = new ArrayDeque<>(1);
 
     private record Waiting(Step step, Instant arrival) {}
@@ -45,6 +50,26 @@ final class StepQueue {
     /** Whether a step must not wait for a reservation, because its transaction may hold entities that come later in the order. */
     static boolean isImpatient(Step step) {
         return step.request().command() instanceof Prepare prepare && !prepare.waits();
+    }
+
+    /**
+     * Removes and returns the steps of transactions that have waited too long. In a longer queue, the entity would spend its time on
+     * reservations for attempts that have ended. No step may be under way.
+     */
+    List<Step> removeOverdue(Instant now) {
+        var earliest = now.minus(LONGEST_TRANSACTION_WAIT);
+        var removed = new ArrayList<Step>();
+        for (var all = queue.iterator(); all.hasNext(); ) {
+            var waiting = all.next();
+            if (!waiting.arrival().isBefore(earliest)) {
+                break;
+            }
+            if (waiting.step().request().command() instanceof Prepare) {
+                removed.add(waiting.step());
+                all.remove();
+            }
+        }
+        return removed;
     }
 
     /** Removes and returns the steps that pass a test. */

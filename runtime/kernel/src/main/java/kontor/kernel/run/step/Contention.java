@@ -5,7 +5,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.spi.Backoff;
 
-/** Spaces out the tries of a step that wants a unique value while a transaction has reserved it. */
+/** Spaces out the tries of a step that wants a unique value or an entity while other transactions have reserved it. */
 final class Contention {
     private static final Backoff PAUSES = Backoff.ofMillis(2, 250);
 
@@ -17,7 +17,8 @@ final class Contention {
     static void pause(RunHost host, Steps steps, int tries) {
         if (tries >= MAX_TRIES) {
             steps.journal()
-                    .finish(new RunHost.End.Unreachable("a unique value stays reserved for another transaction"));
+                    .finish(new RunHost.End.Unreachable(
+                            "an entity or a unique value stays reserved for other transactions"));
         }
         // Two runs that made way for each other must not return together.
         var least = PAUSES.pause(tries);
