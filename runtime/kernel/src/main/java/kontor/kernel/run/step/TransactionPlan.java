@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import kontor.kernel.Limits;
-import kontor.kernel.entity.EntityCommand.FieldChange;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.entity.TransactionPart.Kind;
 import kontor.kernel.message.Admission;
-import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.where.Filters;
@@ -28,14 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class TransactionPlan implements TransactionWrites {
     private final EntitySteps entities;
     private final List<TransactionPart> parts = new ArrayList<>();
-    private final Map<String, OfEntity> byEntity = new LinkedHashMap<>();
+    private final Map<String, EntityParts> byEntity = new LinkedHashMap<>();
     private boolean isClosed;
 
     /** A mistake that the lambda may have caught. Committing the rest would be half a transaction. */
     private @Nullable RuntimeException mistake;
-
-    /** The parts for one entity, in their order. */
-    record OfEntity(NounModel noun, String id, List<TransactionPart> parts) {}
 
     TransactionPlan(EntitySteps entities) {
         this.entities = entities;
@@ -54,7 +49,7 @@ final class TransactionPlan implements TransactionWrites {
         return TransactionPart.json(parts);
     }
 
-    Collection<OfEntity> entities() {
+    Collection<EntityParts> entities() {
         return byEntity.values();
     }
 
@@ -105,9 +100,7 @@ final class TransactionPlan implements TransactionWrites {
         try {
             var model = entities.noun(noun.name());
             var part = make.apply(model);
-            var earlier = partsOf(model, part.id());
-            requireConsistent(earlier, part);
-            earlier.add(part);
+            partsOf(model, part.id()).add(part);
             parts.add(part);
             return part.id();
         } catch (RuntimeException e) {
@@ -116,7 +109,7 @@ final class TransactionPlan implements TransactionWrites {
         }
     }
 
-    private List<TransactionPart> partsOf(NounModel noun, String id) {
+    private EntityParts partsOf(NounModel noun, String id) {
         Admission.checkId(id, "/id");
         var key = noun.name() + "/" + id;
         if (byEntity.size() == Limits.TRANSACTION && !byEntity.containsKey(key)) {
@@ -126,46 +119,6 @@ final class TransactionPlan implements TransactionWrites {
                             + " entities, which is the limit; nothing was changed."
                             + " Split it into smaller transactions, or use each(...)");
         }
-        return byEntity.computeIfAbsent(key, _ -> new OfEntity(noun, id, new ArrayList<>()))
-                .parts();
-    }
-
-    private static void requireConsistent(List<TransactionPart> earlier, TransactionPart part) {
-        for (var before : earlier) {
-            var reason = contradiction(before, part);
-            if (reason != null) {
-                throw new KontorException(
-                        Code.CONTRADICTORY_CHANGES,
-                        "the transaction has contradictory changes of " + part.noun() + " '" + part.id() + "': "
-                                + reason
-                                + "; nothing was changed. Remove one of them, or check whether the id occurs twice by mistake");
-            }
-        }
-    }
-
-    /** Returns why a part would discard or undo an earlier one; null if it builds on it. */
-    private static @Nullable String contradiction(TransactionPart before, TransactionPart part) {
-        if (before.kind() == Kind.REQUIRE || (part.kind() == Kind.REQUIRE && before.kind() != Kind.DELETE)) {
-            return null;
-        }
-        if (before.kind() == Kind.DELETE || !part.value().isArray()) {
-            return "tx." + part.kind().word() + " follows tx." + before.kind().word();
-        }
-        var earlier = before.value().isArray() ? FieldChange.in(before.value()) : List.<FieldChange>of();
-        return FieldChange.in(part.value()).stream()
-                .filter(change -> earlier.stream().anyMatch(other -> overwrites(change, other)))
-                .map(change -> "its field '" + change.field() + "' is changed, and then set to another value")
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static boolean overwrites(FieldChange change, FieldChange earlier) {
-        return change.field().equals(earlier.field())
-                && isAbsolute(change)
-                && !(isAbsolute(earlier) && Equivalence.test(change.value(), earlier.value()));
-    }
-
-    private static boolean isAbsolute(FieldChange change) {
-        return change.kind() == Change.Kind.SET || change.kind() == Change.Kind.CLEAR;
+        return byEntity.computeIfAbsent(key, _ -> new EntityParts(noun, id));
     }
 }

@@ -28,7 +28,6 @@ import kontor.kernel.run.Ticket;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
-import kontor.kernel.run.step.TransactionPlan.OfEntity;
 import kontor.sdk.Db;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TransactionWrites;
@@ -105,7 +104,7 @@ public final class TransactionSteps {
         return outcome;
     }
 
-    private Participant participant(OfEntity one, StepKey key) {
+    private Participant participant(EntityParts one, StepKey key) {
         var command = new EntityCommand.Sequence(one.parts().stream()
                 .map(part -> part.kind() == Kind.REQUIRE ? entities.require(one.noun(), part.value()) : part.command())
                 .toList());
