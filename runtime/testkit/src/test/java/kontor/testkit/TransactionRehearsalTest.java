@@ -11,6 +11,7 @@ import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -134,6 +135,21 @@ class TransactionRehearsalTest {
                 case "delete" -> tx.delete($.Purse, "a");
                 case "create" -> tx.create($.Purse, purse("a", 1));
                 case "set" -> tx.update($.Purse, "a", $.Purse.cents.to(7L));
+                case "nobody" -> tx.require($.Purse, null);
+                case "gone" -> {
+                    tx.delete($.Purse, "b");
+                    tx.require($.Purse, "b");
+                }
+                case "reset" -> {
+                    tx.update($.Purse, "b", $.Purse.cents.to(7L));
+                    tx.update($.Purse, "b", $.Purse.cents.to(7L));
+                    tx.update($.Purse, "b", $.Purse.cents.plus(1L));
+                    tx.require($.Purse, "b");
+                    tx.update($.Purse, "b", $.Purse.cents.to(7L));
+                }
+                case "large" ->
+                    IntStream.range(0, 7).forEach(i -> tx.create($.Mark, new Mark(newId(), "x".repeat(240_000), "")));
+                case "secret" -> tx.require($.Purse, "b", where($.Purse.cents.is(4711L)));
                 case "caught" -> {
                     try {
                         tx.delete($.Purse, "a");
@@ -359,6 +375,9 @@ class TransactionRehearsalTest {
         "delete, KON-2541, tx.delete follows tx.update",
         "create, KON-2541, tx.create follows tx.update",
         "set, KON-2541, field 'cents'",
+        "gone, KON-2541, tx.require follows tx.delete",
+        "reset, KON-2541, Purse 'b': its field 'cents'",
+        "large, KON-5105, the transaction changed nothing",
         "caught, KON-2541, Purse 'a'",
         "500, KON-2540, more than 500 entities",
         "late, KON-2543, after the lambda",
@@ -374,6 +393,27 @@ class TransactionRehearsalTest {
                     assertThat(world.history($.Purse, "a")).hasSize(1);
                     assertThat(world.list($.Slot)).isEmpty();
                 });
+    }
+
+    @Test
+    void aConditionThatIsNotMetIsNamedByItsFieldsAndNotByItsValues() {
+        bank(Mistaken.class)
+                .when($.Purse.marked, request(0, "secret"))
+                .thenFails("KON-2416")
+                .then(world -> assertThat(
+                                world.runs("mistaken").getFirst().error().detail())
+                        .endsWith("Purse 'b' does not meet the condition on cents"));
+    }
+
+    @Test
+    void aNullIdIsNamedAsSuch() {
+        bank(Mistaken.class)
+                .when($.Purse.marked, request(0, "nobody"))
+                .after(Duration.ofDays(7))
+                .thenFails("KON-1425")
+                .then(world -> assertThat(
+                                world.runs("mistaken").getFirst().error().detail())
+                        .contains("the id is null"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import kontor.kernel.entity.EntityCommand.Create;
 import kontor.kernel.entity.EntityCommand.Delete;
 import kontor.kernel.entity.EntityCommand.FieldChange;
@@ -74,11 +75,15 @@ public final class Entities {
         if (!state.exists()) {
             return missing(noun, id, state);
         }
-        return Matching.test(FilterTranslation.recorded(noun, where), noun, id, state)
-                ? new Decision.Unchanged(current(state), state.version())
-                : refused(
-                        Code.CONDITION_NOT_MET,
-                        noun.name() + " '" + id + "' does not meet the condition " + Json.text(where));
+        var filter = FilterTranslation.recorded(noun, where);
+        if (Matching.test(filter, noun, id, state)) {
+            return new Decision.Unchanged(current(state), state.version());
+        }
+        // The values of a condition may be personal, and the text reaches the sender of the message.
+        var fields = filter.fields().distinct().collect(Collectors.joining(", "));
+        return refused(
+                Code.CONDITION_NOT_MET,
+                noun.name() + " '" + id + "' does not meet the condition" + (fields.isEmpty() ? "" : " on " + fields));
     }
 
     private static Decision sequence(

@@ -138,10 +138,13 @@ public final class Admission {
     }
 
     /**
-     * Refuses (KON-1425) an id that is empty, is longer than 512 bytes, or contains control characters or unpaired
+     * Refuses (KON-1425) an id that is null, empty or longer than 512 bytes, or contains control characters or unpaired
      * surrogates.
      */
-    public static void checkId(String id, String pointer) {
+    public static void checkId(@Nullable String id, String pointer) {
+        if (id == null) {
+            throw Refusal.at(Code.INVALID_ID, pointer, "the id is null; expected a text of 1 to " + MAX_ID + " bytes");
+        }
         var bytes = id.getBytes(StandardCharsets.UTF_8).length;
         // An unpaired surrogate has no UTF-8 encoding: every one would become the same question mark.
         if (id.isEmpty() || bytes > MAX_ID || hasControlCharacter(id) || HalfCharacters.in(id)) {

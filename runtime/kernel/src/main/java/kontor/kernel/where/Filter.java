@@ -2,12 +2,25 @@ package kontor.kernel.where;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.sdk.words.Condition.Operator;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A condition on rows, validated against the noun's fields, in the form that the stores and the kernel evaluate. */
 public sealed interface Filter {
     /** Every row. */
     Filter EVERY = new All(List.of());
+
+    /** Returns the field of each comparison. */
+    @ApiStatus.Internal
+    default Stream<String> fields() {
+        return switch (this) {
+            case Compare compare -> Stream.of(compare.field());
+            case All(var filters) -> filters.stream().flatMap(Filter::fields);
+            case Any(var filters) -> filters.stream().flatMap(Filter::fields);
+            case Not(var negated) -> negated.fields();
+        };
+    }
 
     /**
      * A comparison of one field, with MongoDB's semantics: a missing value is null; {@code NE} and {@code NIN} match

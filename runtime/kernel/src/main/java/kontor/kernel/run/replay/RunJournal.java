@@ -438,16 +438,18 @@ public final class RunJournal {
 
     private void requireFits(String part, int step, StepKind kind, String target, JsonNode value) {
         long bytes = Sizes.of(value);
-        if (Sizes.isTooDeep(value, bytes)) {
-            finish(new End.Stopped(
-                    Code.STEP_TOO_LARGE, Sizes.tooDeep(part + " of step " + step + " (" + kind + " " + target + ")")));
+        boolean isTooDeep = Sizes.isTooDeep(value, bytes);
+        if (!isTooDeep && bytes <= Limits.VALUE) {
+            return;
         }
-        if (bytes > Limits.VALUE) {
-            var what = part + " of step " + step + " (" + kind + " " + target + ")";
-            finish(new End.Stopped(
-                    Code.STEP_TOO_LARGE,
-                    Limits.exceeded(what, bytes, Limits.VALUE) + "; ask for less, or use each(...)"));
-        }
+        var what = part + " of step " + step + " (" + (kind + " " + target).strip() + ")";
+        var advice = kind == StepKind.TRANSACTION
+                ? "; the transaction changed nothing. Its step holds all its changes and every entity that it names, so"
+                        + " split it, or keep large values in other entities"
+                : "; ask for less, or use each(...)";
+        finish(new End.Stopped(
+                Code.STEP_TOO_LARGE,
+                isTooDeep ? Sizes.tooDeep(what) : Limits.exceeded(what, bytes, Limits.VALUE) + advice));
     }
 
     private void add(StepRecord step) {
