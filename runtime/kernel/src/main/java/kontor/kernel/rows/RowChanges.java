@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
@@ -19,6 +20,7 @@ import kontor.kernel.shard.RunLifecycle;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a write into changes of rows. All its events are checked and folded before the first row changes: a write that
@@ -41,6 +43,9 @@ public final class RowChanges<X extends Exception> {
     private final Map<String, RunRecord> movedRuns = new LinkedHashMap<>();
     private final Map<String, Map<Integer, StepRecord>> steps = new LinkedHashMap<>();
     private final Map<String, StoredSchedule> schedules = new LinkedHashMap<>();
+
+    /** The last state of each row; null if it is deleted. A transaction often adds and deletes one in the same record. */
+    private final Map<String, @Nullable FlowRow> flow = new LinkedHashMap<>();
 
     /** An id within its noun or source. */
     private record Key(String space, String id) {}
@@ -108,8 +113,7 @@ public final class RowChanges<X extends Exception> {
             case ShardEvent.AwaitingOver(var run, var step) -> changes.add(() -> rows.deleteWait(run, step));
             case ShardEvent.EachMoved(var run, var step, var state) ->
                 changes.add(state == null ? () -> rows.deleteEach(run, step) : () -> rows.putEach(run, step, state));
-            case ShardEvent.FlowMoved(var name, var row) ->
-                changes.add(row == null ? () -> rows.deleteFlow(name) : () -> rows.putFlow(row));
+            case ShardEvent.FlowMoved(var name, var row) -> flow.put(name, row);
             case ShardEvent.Taken(var from, var sequence) -> changes.add(() -> rows.putWatermark(from, sequence));
             case ShardEvent.Posted posted -> changes.add(() -> rows.putEnvelope(posted));
             case ShardEvent.Delivered(var to, var sequence) -> changes.add(() -> rows.deleteEnvelopes(to, sequence));
@@ -138,6 +142,13 @@ public final class RowChanges<X extends Exception> {
         }
         for (var schedule : schedules.entrySet()) {
             rows.putSchedule(schedule.getKey(), schedule.getValue());
+        }
+        for (var moved : flow.entrySet()) {
+            if (moved.getValue() == null) {
+                rows.deleteFlow(moved.getKey());
+            } else {
+                rows.putFlow(moved.getValue());
+            }
         }
     }
 

@@ -49,6 +49,7 @@ public interface FlowContract extends StoreUnderTest {
                 2,
                 new ShardEvent.FlowMoved(pass.name(), null),
                 put(ending),
+                put(entry),
                 new ShardEvent.FlowMoved(entry.name(), null));
         assertThat(got(store().shard(0, at(0))).flow()).containsExactly(ending);
         assertThat(got(store().shard(1, at(0))).flow()).containsExactly(pass);
