@@ -8,8 +8,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import kontor.kernel.message.Cause;
+import kontor.kernel.message.EntityVersion;
+import kontor.kernel.message.TransactionLink;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -99,8 +102,21 @@ final class PackingTest {
     }
 
     @Test
+    void theLinkOfATransactionFollowsACauseWhereAnEarlierReleaseIgnoresIt() {
+        var plain = new Cause("m", "T", "r1", "R", 2, null, TRACE);
+        var linked = plain.partOf(new TransactionLink(new EntityVersion("N", "i", 3), Map.of()));
+
+        var packed = PackedCause.of(linked, "r1.2");
+
+        assertThat(HexFormat.of().formatHex(packed))
+                .isEqualTo(HexFormat.of().formatHex(PackedCause.of(plain, "r1.2")) + "044e" + "0469" + "03");
+        assertThat(PackedCause.read(packed, "r1.2")).isEqualTo(linked);
+        assertThat(PackedCause.read(new Unpacker(packed), "r1.2")).isEqualTo(plain);
+    }
+
+    @Test
     void aNewComponentOfAPackedRecordNeedsANewForm() {
-        assertThat(Cause.class.getRecordComponents()).hasSize(9);
+        assertThat(Cause.class.getRecordComponents()).hasSize(10);
         assertThat(StepRecord.class.getRecordComponents()).hasSize(9);
     }
 
