@@ -66,7 +66,7 @@ final class CopiesTest {
     void aCopiedKeyspaceIsPausedAndCannotChangeTheKeysOrTheBackupOfItsOriginal() throws Exception {
         var cassandra = CassandraServer.shared();
         var settings = storageIn(folder) + keysIn(folder)
-                + "kontor.store { kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", datacenter = datacenter1, keyspace = %s } }";
+                + "kontor.store { kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", datacenter = datacenter1, keyspace = %s, timeout = 60 s } }";
         int port = cassandra.address().getPort();
         var production = Installation.embedded(folder, settings.formatted(port, "desk_original"));
         try (var running = production.start()) {

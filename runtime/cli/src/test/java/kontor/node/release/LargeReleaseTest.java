@@ -133,7 +133,7 @@ class LargeReleaseTest {
         var home = Files.createDirectories(folder.resolve("node-" + port + "/data"));
         return new Stage(home.resolveSibling(""), jar, """
                 kontor.shards = 8
-                kontor.store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", datacenter = datacenter1, keyspace = choir } }
+                kontor.store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", datacenter = datacenter1, keyspace = choir, timeout = 60 s } }
                 kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
                 kontor.personal.keys = "%s"
                 pekko.cluster.failure-detector.acceptable-heartbeat-pause = 60s
