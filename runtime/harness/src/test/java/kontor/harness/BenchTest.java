@@ -22,9 +22,11 @@ class BenchTest {
             track --load open       | needs a rate
             sleep-1m --peer restate | no program for [sleep-1m]
             query --store postgres  | --store is for new nodes of track
-            query --nodes 2         | --nodes is for track, hot, transfer and failover
+            query --nodes 2         | --nodes is for track, hot, transfer, the signups, failover and rolling
             transfer --peer dbos    | only the peer postgres
             transfer --keys 1       | needs 2 wallets or more
+            rolling --nodes 1       | rolling needs two nodes or more
+            track --commit-latency 5 | with --store postgres or a peer on PostgreSQL
             failover --nodes 1      | failover needs two nodes or more
             """)
     void wrongUsageIsExplainedBeforeAnythingStarts(String arguments, String explanation) {

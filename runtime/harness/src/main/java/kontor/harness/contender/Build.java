@@ -46,6 +46,11 @@ public record Build(String name, Path origin, Path home, List<String> flags, boo
         return new Build(name, origin, home, all, cached);
     }
 
+    /** The same under another name. */
+    public Build named(String other) {
+        return new Build(other, origin, home, flags, cached);
+    }
+
     /** The same without the start-up cache. */
     public Build withoutCache() {
         return new Build(name, origin, home, flags, false);

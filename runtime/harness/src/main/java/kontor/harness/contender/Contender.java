@@ -2,6 +2,7 @@ package kontor.harness.contender;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import kontor.harness.report.Sample;
 
@@ -24,6 +25,11 @@ public interface Contender extends AutoCloseable {
         return List.of();
     }
 
+    /** The PostgreSQL server that it commits to, if any. */
+    default Optional<PostgresProcess> postgres() {
+        return Optional.empty();
+    }
+
     /** The totals that it counts itself, of commits, fsyncs or allocation, in the units of their figures. */
     Sample counters();
 
@@ -39,7 +45,7 @@ public interface Contender extends AutoCloseable {
     /** Signups, each of a new customer. */
     Job signup();
 
-    /** Signups of an account, one mail now and one in 14 days. A peer has no larger one. */
+    /** Signups of an account, one mail now and one in 14 days. Most peers have no larger one. */
     default Job smallSignup() {
         return signup();
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
@@ -33,6 +34,7 @@ public final class Kontor implements Bank {
     private final List<Node> nodes;
     private final List<Http> servers;
     private final @Nullable ProcessHandle store;
+    private @Nullable PostgresProcess postgres;
     private Supplier<Sample> storeCounters = Sample::new;
     private DoubleSupplier storedBytes = () -> node().storedBytes();
 
@@ -55,6 +57,17 @@ public final class Kontor implements Bank {
         storeCounters = counters;
         storedBytes = bytes;
         return this;
+    }
+
+    /** Notes that its store is in this server. */
+    Kontor on(PostgresProcess server) {
+        postgres = server;
+        return this;
+    }
+
+    @Override
+    public Optional<PostgresProcess> postgres() {
+        return Optional.ofNullable(postgres);
     }
 
     /** A node that runs already. */

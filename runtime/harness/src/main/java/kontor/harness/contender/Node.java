@@ -1,6 +1,7 @@
 package kontor.harness.contender;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,8 @@ import kontor.testkit.FreePorts;
 
 /** The process of a node, started as people start it. It keeps its port and data when it is started again. */
 public final class Node implements AutoCloseable {
+    private static final Duration STOPPING = Duration.ofSeconds(60);
+
     private final Build build;
     private final Path folder;
     private final List<String> command;
@@ -62,7 +65,12 @@ public final class Node implements AutoCloseable {
         process.kill();
     }
 
-    /** Starts it after it was killed, and waits until it is ready. */
+    /** Asks it to stop, and allows it the time that the manual asks for. */
+    public void stop() {
+        process.stop(STOPPING);
+    }
+
+    /** Starts it after it has ended, and waits until it is ready. */
     public void restart() {
         launched = System.nanoTime();
         process = Child.start("node", folder, command, environment);

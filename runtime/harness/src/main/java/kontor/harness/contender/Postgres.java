@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
@@ -19,7 +20,7 @@ import kontor.testkit.FreePorts;
 
 /**
  * A peer that is a program on a PostgreSQL server of its own: {@code postgres}, with one handwritten transaction for each
- * request, or {@code dbos}, with workflows. Both have the same routes, but only {@code postgres} has wallets.
+ * request, or {@code dbos}, with workflows. Both have the same routes, but only {@code postgres} has wallets and the whole signup.
  */
 public final class Postgres implements Bank {
     private final String name;
@@ -71,6 +72,11 @@ public final class Postgres implements Bank {
     }
 
     @Override
+    public Optional<PostgresProcess> postgres() {
+        return Optional.of(server);
+    }
+
+    @Override
     public Sample counters() {
         var metrics = Metrics.of(List.of(http));
         return new Sample().with(Figure.COMMITS, metrics.sum("commits")).with(Figure.FSYNCS, metrics.sum("fsyncs"));
@@ -111,7 +117,16 @@ public final class Postgres implements Bank {
 
     @Override
     public Job signup() {
-        var request = Template.post("/signup/c" + SLOT, "{\"email\":\"c" + SLOT + "@example.com\",\"plan\":\"pro\"}");
+        return name.equals("postgres") ? signups("/whole-signup") : smallSignup();
+    }
+
+    @Override
+    public Job smallSignup() {
+        return signups("/signup");
+    }
+
+    private Job signups(String route) {
+        var request = Template.post(route + "/c" + SLOT, "{\"email\":\"c" + SLOT + "@example.com\",\"plan\":\"pro\"}");
         return new Job(new Traffic(request::with, 200), () -> count("accounts"), "accounts", _ -> count("due") == 0);
     }
 

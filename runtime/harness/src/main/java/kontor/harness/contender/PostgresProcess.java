@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,14 +18,16 @@ import kontor.harness.system.Child;
 import kontor.harness.system.Folders;
 import kontor.harness.system.Tools;
 import kontor.testkit.FreePorts;
+import org.jspecify.annotations.Nullable;
 
 /** A new PostgreSQL server with its default settings, on a free loopback port. */
-final class PostgresProcess implements AutoCloseable {
+public final class PostgresProcess implements AutoCloseable {
     private static final String UNPRIVILEGED = "nobody";
 
     final int port = FreePorts.one();
     final String password = UUID.randomUUID().toString();
     private final Child server;
+    private @Nullable DistantStandby standby;
 
     PostgresProcess(Path folder) {
         var passwordFile = Folders.write(folder.resolve("password"), password);
@@ -86,12 +89,33 @@ final class PostgresProcess implements AutoCloseable {
 
     /** The size of the tables and indexes in these schemas, after the dead versions of their rows have been removed. */
     long storedBytes(String... schemas) {
-        var database =
-                new Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench&password=" + password);
+        var database = database();
         var tables = " from pg_class where relkind = 'r' and relnamespace::regnamespace::text in ('"
                 + String.join("', '", schemas) + "')";
         database.execute("vacuum full " + String.join(", ", database.execute("select oid::regclass" + tables)));
         return database.number("select sum(pg_total_relation_size(oid))" + tables);
+    }
+
+    private Database database() {
+        return new Database("jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench&password=" + password);
+    }
+
+    /** Makes each commit wait for a synchronous standby that answers after so many milliseconds; with 0, there is no standby. */
+    public void delayCommits(int millis) {
+        if (standby != null) {
+            setStandbyNames("");
+            standby.close();
+            standby = null;
+        }
+        if (millis > 0) {
+            standby = new DistantStandby(database(), Duration.ofMillis(millis));
+            setStandbyNames("*");
+        }
+    }
+
+    private void setStandbyNames(String names) {
+        database().execute("alter system set synchronous_standby_names = '" + names + "'");
+        database().execute("select pg_reload_conf()");
     }
 
     String version() {
@@ -107,6 +131,9 @@ final class PostgresProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        if (standby != null) {
+            standby.close();
+        }
         server.close();
     }
 }

@@ -40,7 +40,7 @@ public final class PostgresStore implements StoreServer {
                     Integer.toString(FreePorts.one()));
             nodes.add(new Node(build, businesses, Folders.create(folder.resolve("node-" + i)), environment));
         }
-        var kontor = Kontor.of(build, nodes, server.handle());
+        var kontor = Kontor.of(build, nodes, server.handle()).on(server);
         return kontor.counting(() -> counters(kontor.metrics()), () -> server.storedBytes(schema));
     }
 

@@ -27,7 +27,7 @@ final class EventLoop implements Closeable {
     private static final long LEAST_OVERTIME = Duration.ofSeconds(10).toNanos();
     private static final long TICK_MILLIS = 100;
 
-    private final List<InetSocketAddress> servers;
+    private final Balancer balancer;
     private final Traffic traffic;
     private final Load load;
     private final long firstNumber;
@@ -43,6 +43,7 @@ final class EventLoop implements Closeable {
     private int busy;
 
     private final class Connection {
+        final int index;
         final InetSocketAddress server;
         final SocketChannel channel;
         final SelectionKey key;
@@ -51,16 +52,17 @@ final class EventLoop implements Closeable {
         long number = -1;
         long since;
 
-        Connection(InetSocketAddress server) throws IOException {
-            this.server = server;
+        Connection(int index) throws IOException {
+            this.index = index;
+            server = balancer.serverOf(index);
             channel = SocketChannel.open(server);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             key = channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
         }
     }
 
-    EventLoop(List<InetSocketAddress> servers, Traffic traffic, Load load, long firstNumber) throws IOException {
-        this.servers = servers;
+    EventLoop(Balancer balancer, Traffic traffic, Load load, long firstNumber) throws IOException {
+        this.balancer = balancer;
         this.traffic = traffic;
         this.load = load;
         this.firstNumber = firstNumber;
@@ -72,7 +74,7 @@ final class EventLoop implements Closeable {
 
     Outcome run() throws IOException {
         for (int i = 0; i < load.connections(); i++) {
-            idle.add(new Connection(servers.get(i % servers.size())));
+            idle.add(new Connection(i));
         }
         var threads = ManagementFactory.getThreadMXBean();
         long processor = threads.getCurrentThreadCpuTime();
@@ -88,13 +90,21 @@ final class EventLoop implements Closeable {
             pacer.interrupt();
         }
         long ended = System.nanoTime();
-        for (long unsent = sent; load.isOpen() && unsent < load.limit(); unsent++) {
+        for (long unsent = sent; isOverdue(unsent, ended); unsent++) {
             latencies.recordValue(Math.max(0, ended - began - load.due(unsent)) / 1_000);
             fail("never sent");
         }
-        long elapsed = Math.max(ended - began, load.isOpen() ? load.duration().toNanos() : 1);
+        long elapsed = Math.max(
+                ended - began,
+                load.isOpen() && !balancer.isClosed() ? load.duration().toNanos() : 1);
         return new Outcome(
                 succeeded, failures, elapsed / 1e9, latencies, (threads.getCurrentThreadCpuTime() - processor) / 1e9);
+    }
+
+    private boolean isOverdue(long request, long now) {
+        return load.isOpen()
+                && request < load.limit()
+                && (!balancer.isClosed() || now - began - load.due(request) > LEAST_OVERTIME);
     }
 
     private void exchange() throws IOException {
@@ -115,7 +125,7 @@ final class EventLoop implements Closeable {
     private boolean hasMore(long now) {
         long duration = load.duration().toNanos();
         long overtime = load.isOpen() ? Math.max(duration, LEAST_OVERTIME) : 0;
-        return sent < load.limit() && now - began < duration + overtime;
+        return !balancer.isClosed() && sent < load.limit() && now - began < duration + overtime;
     }
 
     private void sendWhatIsDue() {
@@ -124,6 +134,10 @@ final class EventLoop implements Closeable {
             long due = load.isOpen() ? began + load.due(sent) : now;
             if (!hasMore(now) || due - now > 0) {
                 return;
+            }
+            if (!idle.element().server.equals(balancer.serverOf(idle.element().index))) {
+                replace(idle.element());
+                continue;
             }
             if (busy++ == 0) {
                 lastResponse = now;
@@ -199,7 +213,9 @@ final class EventLoop implements Closeable {
             fail("wrong body");
         } else {
             succeeded++;
-            latencies.recordValue((lastResponse - connection.since) / 1_000);
+            long micros = (lastResponse - connection.since) / 1_000;
+            latencies.recordValue(micros);
+            balancer.timeline().add(lastResponse - began, micros);
         }
     }
 
@@ -211,7 +227,7 @@ final class EventLoop implements Closeable {
         }
         try {
             connection.channel.close();
-            idle.add(new Connection(connection.server));
+            idle.add(new Connection(connection.index));
         } catch (IOException e) {
             // The server is gone. The load ends with its last connection.
         }

@@ -23,7 +23,12 @@ public final class LoadGenerator {
 
     /** Opens connections, sends the load, and waits for its last responses. Ends early when the servers are gone. */
     public Outcome run(Load load) {
-        try (var loop = new EventLoop(servers, traffic, load, sent)) {
+        return run(load, new Balancer(servers));
+    }
+
+    /** The same through a balancer, which may end the load early. */
+    public Outcome run(Load load, Balancer balancer) {
+        try (var loop = new EventLoop(balancer, traffic, load, sent)) {
             var outcome = loop.run();
             sent += loop.sent();
             succeeded += outcome.succeeded();

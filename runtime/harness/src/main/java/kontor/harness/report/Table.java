@@ -9,8 +9,16 @@ import kontor.kernel.model.Json;
 
 /** The figures of a workload. The first contender of each case is compared with the others. */
 public final class Table {
-    private static final List<Figure> COMPARED =
-            List.of(Figure.READY, Figure.RATE, Figure.DONE_RATE, Figure.P50, Figure.P99, Figure.CPU, Figure.STORED);
+    private static final List<Figure> COMPARED = List.of(
+            Figure.READY,
+            Figure.RATE,
+            Figure.DONE_RATE,
+            Figure.P50,
+            Figure.P99,
+            Figure.CPU,
+            Figure.LIMIT,
+            Figure.CAPACITY,
+            Figure.STORED);
 
     private final String workload;
     private final List<Row> rows = new ArrayList<>();

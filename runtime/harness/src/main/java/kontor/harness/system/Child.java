@@ -106,8 +106,13 @@ public final class Child implements AutoCloseable {
     /** Asks it to stop, so that a profiler can write its file, and kills it if it does not. */
     @Override
     public void close() {
+        stop(STOPPING);
+    }
+
+    /** Asks it to stop, and kills it if it has not done so in time. */
+    public void stop(Duration timeout) {
         process.destroy();
-        awaitEnd(STOPPING);
+        awaitEnd(timeout);
         kill();
     }
 

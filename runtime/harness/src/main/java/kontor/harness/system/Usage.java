@@ -44,6 +44,11 @@ public final class Usage {
         return seconds(stat, FIRST_TIME, TIMES);
     }
 
+    /** The same without children, as for a thread. */
+    static double ownSeconds(String stat) {
+        return seconds(stat, FIRST_TIME, TIMES / 2);
+    }
+
     private static double seconds(String stat, int first, int times) {
         // The name, in parentheses, may hold spaces and parentheses.
         var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
@@ -99,7 +104,7 @@ public final class Usage {
                 .orElse(Double.NaN);
     }
 
-    private static List<ProcessHandle> all(List<ProcessHandle> roots) {
+    static List<ProcessHandle> all(List<ProcessHandle> roots) {
         return roots.stream()
                 .flatMap(root -> Stream.concat(Stream.of(root), root.descendants()))
                 .toList();

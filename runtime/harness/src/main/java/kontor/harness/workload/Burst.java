@@ -48,7 +48,7 @@ final class Burst {
 
     private void warmUp() {
         long began = System.nanoTime();
-        while (Time.secondsSince(began) < session.options.warmUp) {
+        while (Time.secondsSince(began) < session.options.warmUp()) {
             try (var partner = new Partner()) {
                 send(partner, WARM_UP_SIZE);
             }

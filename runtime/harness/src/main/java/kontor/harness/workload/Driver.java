@@ -2,8 +2,11 @@ package kontor.harness.workload;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.harness.contender.Contender;
 import kontor.harness.contender.Job;
+import kontor.harness.load.Balancer;
 import kontor.harness.load.Load;
 import kontor.harness.load.LoadGenerator;
 import kontor.harness.load.Outcome;
@@ -11,11 +14,17 @@ import kontor.harness.report.Figure;
 import kontor.harness.report.Sample;
 import kontor.harness.report.Table;
 import kontor.harness.report.Text;
+import kontor.harness.system.ThreadTimes;
 import kontor.harness.system.Time;
+import kontor.harness.system.Usage;
 
 /** Drives one contender with one job: warms it up, measures rounds, and checks that the effects add up. */
 final class Driver {
     private static final double WARM_UP_SLICE = 10;
+    private static final double LONGEST_WARM_UP = 300;
+
+    /** A contender is warm when its JIT compilers take at most this share of its processor time. */
+    private static final double QUIET_COMPILERS = 0.05;
 
     private final Session session;
     private final Contender contender;
@@ -32,21 +41,71 @@ final class Driver {
         effectsBefore = job.effects().getAsLong();
     }
 
+    /** A contender with one latency of its commits. */
+    private record Turn(Driver driver, int commitMillis) {
+        String name() {
+            return driver.contender.name() + (commitMillis == 0 ? "" : ", commits of " + commitMillis + " ms");
+        }
+    }
+
     /** Measures the rounds of a case. Contenders take turns, in the opposite order every other round. */
     static void inTurns(List<Driver> drivers, Table table, String label, Load load) {
+        inTurns(drivers, table, label, _ -> load);
+    }
+
+    /** The same with a load that depends on the contender. */
+    static void inTurns(List<Driver> drivers, Table table, String label, Function<Driver, Load> load) {
+        var turns = drivers.stream().flatMap(Driver::turns).toList();
         for (int round = 0; round < drivers.getFirst().session.options.rounds(); round++) {
-            for (var driver : round % 2 == 0 ? drivers : drivers.reversed()) {
-                table.add(label, driver.contender.name(), driver.round(label + ", round " + (round + 1), load));
+            for (var turn : round % 2 == 0 ? turns : turns.reversed()) {
+                var driver = turn.driver();
+                driver.contender.postgres().ifPresent(server -> server.delayCommits(turn.commitMillis()));
+                table.add(label, turn.name(), driver.round(label + ", round " + (round + 1), load.apply(driver)));
             }
         }
     }
 
-    void warmUp(int connections, double seconds) {
-        for (double left = seconds; left > 0; left -= WARM_UP_SLICE) {
-            send("warm-up", Load.closed(connections, Time.seconds(Math.min(left, WARM_UP_SLICE))));
-            awaitDone();
+    private Stream<Turn> turns() {
+        var latencies = contender.postgres().isPresent() ? session.options.commitLatencies : List.of(0);
+        return latencies.stream().distinct().map(millis -> new Turn(this, millis));
+    }
+
+    /** The number of connections to all of the contender's nodes. */
+    int connections() {
+        return session.options.connections(contender.addresses().size());
+    }
+
+    /** Sends load for as long as the options say, or else until the JIT compilers are quiet. */
+    void warmUp() {
+        var processes = contender.processes();
+        if (!session.options.warmsUpUntilQuiet()
+                || ThreadTimes.of(processes).threads().isEmpty()) {
+            warmUp(connections(), session.options.warmUp());
+            return;
+        }
+        double share = 1;
+        for (double seconds = 0; share > QUIET_COMPILERS && seconds < LONGEST_WARM_UP; seconds += WARM_UP_SLICE) {
+            var before = ThreadTimes.of(processes);
+            double used = Usage.processorSeconds(processes);
+            sendWarmUp(connections(), WARM_UP_SLICE);
+            share = ThreadTimes.of(processes).since(before).compilerSeconds()
+                    / (Usage.processorSeconds(processes) - used);
+            session.report.progress(
+                    contender.name() + ": the compilers take " + Text.number(100 * share) + " % of the processor time");
         }
         Meter.settle(contender);
+    }
+
+    void warmUp(int connections, double seconds) {
+        for (double left = seconds; left > 0; left -= WARM_UP_SLICE) {
+            sendWarmUp(connections, Math.min(left, WARM_UP_SLICE));
+        }
+        Meter.settle(contender);
+    }
+
+    private void sendWarmUp(int connections, double seconds) {
+        send("warm-up", Load.closed(connections, Time.seconds(seconds)));
+        awaitDone();
     }
 
     private Sample round(String label, Load load) {
@@ -74,7 +133,15 @@ final class Driver {
 
     /** Sends a load, and reports it as progress. */
     Outcome send(String label, Load load) {
-        var outcome = generator.run(load);
+        return reported(label, generator.run(load));
+    }
+
+    /** Sends a load through a balancer, until that is closed. */
+    Outcome send(String label, Load load, Balancer balancer) {
+        return reported(label, generator.run(load, balancer));
+    }
+
+    private Outcome reported(String label, Outcome outcome) {
         session.report.progress(contender.name() + ", " + label + ": " + Text.number(outcome.rate()) + " a second, p50 "
                 + Text.number(outcome.millis(50)) + " ms, p99 " + Text.number(outcome.millis(99)) + " ms"
                 + (outcome.failed() == 0 ? "" : ", failed: " + outcome.failures()));

@@ -35,18 +35,11 @@ final class Failover {
         var sizes = session.options.nodes.isEmpty() ? List.of(USUAL_NODES) : session.options.nodes;
         var businesses = session.example("saas");
         try (var stores = new Stores(session)) {
-            for (var store : session.options.sharedStores()) {
-                for (int size : sizes) {
-                    // One cluster at a time, because an idle one uses the processor, too.
-                    for (var build : session.buildsWithLimitedHeap()) {
-                        try (var lineup = new Lineup(session)) {
-                            stores.cluster(lineup, store, build, size, businesses);
-                            measure(session, table, Text.count(size, "node"), (Kontor)
-                                    lineup.all().getFirst());
-                        }
-                    }
-                }
-            }
+            stores.withEachCluster(
+                    sizes,
+                    businesses,
+                    cluster ->
+                            measure(session, table, Text.count(cluster.nodes().size(), "node"), cluster));
         }
     }
 
@@ -57,7 +50,7 @@ final class Failover {
             if (round > 0) {
                 nodes.get((round - 1) % nodes.size()).restart();
             }
-            double seconds = session.options.seconds + (round == 0 ? session.options.warmUp : 0);
+            double seconds = session.options.seconds + (round == 0 ? session.options.warmUp() : 0);
             var victim = nodes.get(round % nodes.size());
             var survivors = nodes.stream().filter(node -> !node.equals(victim)).toList();
             table.add(label, cluster.name(), failover.round(seconds, victim, survivors));
@@ -68,7 +61,7 @@ final class Failover {
     private Sample round(double seconds, Node victim, List<Node> survivors) {
         var over = new AtomicBoolean();
         long before = customers.get();
-        var clients = IntStream.range(0, session.options.connections)
+        var clients = IntStream.range(0, session.options.connections())
                 .mapToObj(i -> inBackground(() -> {
                     while (!over.get()) {
                         signUp(any(cluster.nodes(), i), any(survivors, i));

@@ -50,12 +50,12 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
 
     private List<Driver> warmTrackers() {
         var drivers = Requests.trackers(session, lineup, Requests.keys(session.options.keys));
-        drivers.forEach(driver -> driver.warmUp(session.options.connections, session.options.warmUp));
+        drivers.forEach(Driver::warmUp);
         return drivers;
     }
 
     private void saturate(List<Driver> drivers, String label) {
-        Driver.inTurns(drivers, table, label, Load.closed(session.options.connections, session.options.round()));
+        Driver.inTurns(drivers, table, label, Load.closed(session.options.connections(), session.options.round()));
     }
 
     private void keys() {
@@ -68,7 +68,7 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
             // Each key is created first: otherwise a round over many keys would measure creations.
             long first = known;
             for (var driver : Requests.trackers(session, lineup, number -> first + number)) {
-                driver.send("creating " + label.apply(size), Load.counted(session.options.connections, size - first));
+                driver.send("creating " + label.apply(size), Load.counted(session.options.connections(), size - first));
             }
             lineup.all().forEach(Meter::settle);
             known = size;
@@ -92,7 +92,7 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
                 Meter.settle(kontor);
             }
             saturate(drivers, track.apply(size));
-            double warmUp = filled == 0 ? session.options.warmUp / 4 : 0;
+            double warmUp = filled == 0 ? session.options.warmUp() / 4 : 0;
             Reads.measure(session, table, nodes, Map.of(list.apply(size), readings.list()), warmUp);
             filled = size;
         }

@@ -35,7 +35,7 @@ final class Jmh {
                 .timeUnit(TimeUnit.MICROSECONDS)
                 .forks(1)
                 .jvmArgs(flags.toArray(String[]::new))
-                .warmupIterations((int) Math.ceil(Math.min(options.warmUp, LONGEST_WARM_UP)))
+                .warmupIterations((int) Math.ceil(Math.min(options.warmUp(), LONGEST_WARM_UP)))
                 .warmupTime(TimeValue.seconds(1))
                 .measurementIterations(options.rounds())
                 .measurementTime(TimeValue.microseconds((long) (Math.min(options.seconds, LONGEST_ROUND) * 1e6)))

@@ -51,7 +51,7 @@ final class Lineup implements AutoCloseable {
 
     /** Starts a node on the data in a folder, with a backup in another. */
     Kontor backedUpIn(Build build, Path folder, Path place) {
-        var named = new Build("with backup", build.origin(), build.home(), build.flags(), build.cached());
+        var named = build.named("with backup");
         return kontorIn(named, folder, Map.of("KONTOR_BACKUP_TO", place.toString()));
     }
 

@@ -5,6 +5,7 @@ import kontor.harness.contender.Contender;
 import kontor.harness.contender.Kontor;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Sample;
+import kontor.harness.system.ThreadTimes;
 import kontor.harness.system.Time;
 import kontor.harness.system.Usage;
 
@@ -17,6 +18,8 @@ final class Meter {
     private final Session session;
     private final Contender contender;
     private final Sample before;
+    private final ThreadTimes threadsBefore;
+    private final ThreadTimes storeThreadsBefore;
     private final long began;
 
     Meter(Session session, Contender contender) {
@@ -24,6 +27,8 @@ final class Meter {
         this.contender = contender;
         // In this order, and the other way round at the end: asking a contender for its counters costs it time.
         before = contender.counters().with(system());
+        threadsBefore = ThreadTimes.of(contender.processes());
+        storeThreadsBefore = ThreadTimes.of(contender.store());
         began = System.nanoTime();
     }
 
@@ -33,9 +38,21 @@ final class Meter {
 
     /** The cost of each of so many requests, rows or runs, and the resident memory. */
     Sample costs(long units) {
-        return system().with(contender.counters())
+        var threads = ThreadTimes.of(contender.processes()).since(threadsBefore);
+        var storeThreads = ThreadTimes.of(contender.store()).since(storeThreadsBefore);
+        var costs = system().with(contender.counters())
                 .since(before, units)
                 .with(Figure.RESIDENT, Usage.residentMegabytes(contender.processes()));
+        double compilers = threads.compilerSeconds() * 1e6 / units;
+        double inNodes = costs.get(Figure.NODE_CPU) - compilers + storeThreads.compilerSeconds() * 1e6 / units;
+        threads.busiest().ifPresent(busiest -> {
+            double micros = busiest.seconds() * 1e6 / units;
+            costs.with(Figure.BUSIEST, 100 * micros / (costs.get(Figure.CPU) - compilers))
+                    .with(Figure.LIMIT, 1e6 / micros);
+            session.report.settings(contender.name(), "busiest thread: " + busiest.name());
+        });
+        return costs.with(Figure.COMPILER_CPU, compilers)
+                .with(Figure.CAPACITY, contender.addresses().size() * 1e6 / inNodes);
     }
 
     /** The same with the time that they took. */

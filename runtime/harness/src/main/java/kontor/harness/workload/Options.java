@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.harness.report.Text;
 import kontor.harness.system.Time;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -18,6 +19,8 @@ import picocli.CommandLine.TypeConversionException;
 /** The options of the command. */
 public final class Options {
     private static final int USUAL_ROUNDS = 3;
+    private static final int USUAL_CONNECTIONS = 64;
+    private static final double USUAL_WARM_UP = 60;
     private static final long LARGEST_SIZE = 100_000_000;
 
     enum Peer {
@@ -62,7 +65,7 @@ public final class Options {
             split = ",",
             paramLabel = "STORE",
             description =
-                    "The stores for track, hot, transfer, the signups, import, soak and failover: embedded, postgres or cassandra.")
+                    "The stores for track, hot, transfer, the signups, import, soak, failover and rolling: embedded, postgres or cassandra.")
     private List<Store> stores = List.of();
 
     @Option(
@@ -79,14 +82,23 @@ public final class Options {
     @Option(
             names = "--warm-up",
             paramLabel = "S",
-            description = "The seconds of warm-up load per system; 60 by default.")
-    double warmUp = 60;
+            description = "The seconds of warm-up load per system. By default, a stream of requests continues until the"
+                    + " JIT compilers are quiet, and other workloads take 60.")
+    private @Nullable Double warmUp;
 
     @Option(
             names = "--connections",
             paramLabel = "N",
-            description = "The number of connections for the saturation and open loads; 64 by default.")
-    int connections = 64;
+            description = "The number of connections for the saturation and open loads; 64 for each node by default.")
+    private @Nullable Integer connections;
+
+    @Option(
+            names = "--commit-latency",
+            split = ",",
+            paramLabel = "MS",
+            description = "The milliseconds that each commit of PostgreSQL waits for a synchronous standby, such as"
+                    + " 0,5. Several values alternate.")
+    List<Integer> commitLatencies = List.of(0);
 
     @Option(
             names = "--load",
@@ -138,8 +150,9 @@ public final class Options {
             names = "--nodes",
             split = ",",
             paramLabel = "N",
-            description = "The cluster sizes for track, hot, transfer and failover, such as 1,2,3. The nodes share one"
-                    + " Cassandra server, or the store given with --store.")
+            description =
+                    "The cluster sizes for track, hot, transfer, the signups, failover and rolling, such as 1,2,3. The nodes share one"
+                            + " Cassandra server, or the store given with --store.")
     List<Integer> nodes = List.of();
 
     @Option(
@@ -202,7 +215,7 @@ public final class Options {
     @Option(
             names = "--plots",
             paramLabel = "FOLDER",
-            description = "The folder for the charts of growth and soak; target/bench by default.")
+            description = "The folder for the charts of growth, soak and rolling; target/bench by default.")
     @Nullable
     Path plots;
 
@@ -232,9 +245,19 @@ public final class Options {
         return Stream.of(
                         unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
                         unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
-                        unless(warmUp >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
+                        unless(warmUp() >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
                         unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
-                        unless(connections >= 1, "--connections is " + connections + "; expected 1 or more"),
+                        unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
+                        unless(
+                                commitLatencies.stream().allMatch(millis -> millis >= 0),
+                                "--commit-latency is " + commitLatencies + "; expected 0 or more"),
+                        unless(
+                                commitLatencies.equals(List.of(0))
+                                        || (workloads.stream().allMatch(Workload::isStream)
+                                                && (stores.contains(Store.POSTGRES)
+                                                        || peers.contains(Peer.POSTGRES)
+                                                        || peers.contains(Peer.DBOS))),
+                                "--commit-latency is for track, hot, transfer and the signups, with --store postgres or a peer on PostgreSQL"),
                         unless(nodes.stream().allMatch(n -> n >= 1), "--nodes is " + nodes + "; expected 1 or more"),
                         unless(
                                 !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
@@ -249,15 +272,18 @@ public final class Options {
                         unless(!transfers || keys >= 2, "--keys is " + keys + "; transfer needs 2 wallets or more"),
                         unless(
                                 nodes.isEmpty() || workloads.stream().allMatch(Workload::hasClusters),
-                                "--nodes is for track, hot, transfer and failover, not for " + workloads),
+                                "--nodes is for track, hot, transfer, the signups, failover and rolling, not for "
+                                        + workloads),
                         unless(
-                                !workloads.contains(Workload.FAILOVER)
-                                        || !(nodes.contains(1) || stores.contains(Store.EMBEDDED)),
+                                !workloads.contains(Workload.FAILOVER) || hasSeveralNodes(),
                                 "failover needs two nodes or more, on postgres or cassandra"),
+                        unless(
+                                !workloads.contains(Workload.ROLLING) || hasSeveralNodes(),
+                                "rolling needs two nodes or more, on postgres or cassandra"),
                         unless(
                                 stores.isEmpty()
                                         || (url == null && workloads.stream().allMatch(Workload::hasStores)),
-                                "--store is for new nodes of track, hot, transfer, signup, small-signup, import, soak and failover"),
+                                "--store is for new nodes of track, hot, transfer, signup, small-signup, import, soak, failover and rolling"),
                         unless(
                                 nodes.isEmpty() || !stores.contains(Store.EMBEDDED),
                                 "--nodes needs --store postgres or cassandra"),
@@ -279,6 +305,32 @@ public final class Options {
 
     private static Optional<String> unless(boolean fine, String problem) {
         return fine ? Optional.empty() : Optional.of(problem);
+    }
+
+    private boolean hasSeveralNodes() {
+        return !nodes.contains(1) && !stores.contains(Store.EMBEDDED);
+    }
+
+    boolean warmsUpUntilQuiet() {
+        return warmUp == null;
+    }
+
+    double warmUp() {
+        return Objects.requireNonNullElse(warmUp, USUAL_WARM_UP);
+    }
+
+    /** The connections to a single node. */
+    int connections() {
+        return connections(1);
+    }
+
+    /** The connections to all nodes of a cluster together. */
+    int connections(int size) {
+        return Objects.requireNonNullElse(connections, USUAL_CONNECTIONS * size);
+    }
+
+    String connectionsLabel() {
+        return Text.count(connections(), "connection") + (connections == null && !nodes.isEmpty() ? " a node" : "");
     }
 
     List<Store> stores() {

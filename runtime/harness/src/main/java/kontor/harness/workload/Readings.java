@@ -38,7 +38,7 @@ record Readings(long size) {
             kinds.put("list by index, 100 rows", readings.list());
             kinds.put("count by index, 100 rows", readings.count());
             kinds.put("sorted range of an index, " + PAGE + " rows", readings.range());
-            Reads.measure(session, table, nodes, kinds, session.options.warmUp);
+            Reads.measure(session, table, nodes, kinds, session.options.warmUp());
         }
     }
 

@@ -3,7 +3,7 @@ package kontor.harness.workload;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.DoubleStream;
@@ -34,41 +34,24 @@ final class Requests {
     }
 
     private static void count(Session session, Table table, LongUnaryOperator keys) {
-        withEachLineup(session, (lineup, prefix) -> measure(session, table, prefix, trackers(session, lineup, keys)));
+        withLineup(
+                session,
+                List.of(session.sources.benchJar()),
+                lineup -> measure(session, table, "", trackers(session, lineup, keys)));
     }
 
-    /** Starts the contenders with the benchmarks' businesses, and gives them to a measurement with the prefix of its cases. */
-    static void withEachLineup(Session session, BiConsumer<Lineup, String> measurement) {
-        if (!session.options.nodes.isEmpty()) {
-            withEachCluster(session, measurement);
-            return;
-        }
+    /** Starts all contenders, and gives them to a measurement. Clusters of different sizes run side by side, so that they can alternate. */
+    static void withLineup(Session session, List<Path> businesses, Consumer<Lineup> measurement) {
         try (var stores = new Stores(session);
                 var lineup = new Lineup(session)) {
             var url = session.options.url;
             if (url == null) {
-                stores.start(lineup, List.of(session.sources.benchJar()));
+                stores.start(lineup, businesses);
             } else {
                 lineup.add(Kontor.at(new InetSocketAddress(url.getHost(), url.getPort())));
             }
             lineup.peers();
-            measurement.accept(lineup, "");
-        }
-    }
-
-    // One size after the other: an idle cluster uses too much of the processor to stand by.
-    private static void withEachCluster(Session session, BiConsumer<Lineup, String> measurement) {
-        var businesses = List.of(session.sources.benchJar());
-        try (var stores = new Stores(session)) {
-            for (int nodes : session.options.nodes) {
-                try (var lineup = new Lineup(session)) {
-                    for (var store : session.options.stores()) {
-                        session.buildsWithLimitedHeap()
-                                .forEach(build -> stores.cluster(lineup, store, build, nodes, businesses));
-                    }
-                    measurement.accept(lineup, Text.count(nodes, "node") + ", ");
-                }
-            }
+            measurement.accept(lineup);
         }
     }
 
@@ -87,15 +70,12 @@ final class Requests {
     }
 
     private static void signUp(Session session, Table table, List<Path> businesses, Function<Contender, Job> job) {
-        try (var stores = new Stores(session);
-                var lineup = new Lineup(session)) {
-            stores.start(lineup, businesses);
-            lineup.peers();
+        withLineup(session, businesses, lineup -> {
             var drivers = lineup.all().stream()
                     .map(contender -> new Driver(session, contender, job.apply(contender)))
                     .toList();
             measure(session, table, "", drivers);
-        }
+        });
     }
 
     static void api(Session session, Table table) {
@@ -128,18 +108,21 @@ final class Requests {
     static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
         var options = session.options;
         var weighings = drivers.stream().map(Driver::weighing).toList();
-        drivers.forEach(driver -> driver.warmUp(options.connections, options.warmUp));
-        var saturation = prefix + Text.count(options.connections, "connection");
+        drivers.forEach(Driver::warmUp);
+        var saturation = prefix + options.connectionsLabel();
         if (options.phases.contains(Phase.SATURATION)) {
-            Driver.inTurns(drivers, table, saturation, Load.closed(options.connections, options.round()));
+            Driver.inTurns(drivers, table, saturation, driver -> Load.closed(driver.connections(), options.round()));
         }
         if (options.phases.contains(Phase.SINGLE)) {
             Driver.inTurns(drivers, table, prefix + "one connection", Load.closed(1, options.round()));
         }
         if (options.phases.contains(Phase.OPEN)) {
             for (long rate : options.rates.isEmpty() ? List.of(halfOfTheSlowest(table, saturation)) : options.rates) {
-                var load = Load.open(options.connections, options.round(), (double) rate);
-                Driver.inTurns(drivers, table, prefix + "open, " + Text.count(rate) + " a second", load);
+                Driver.inTurns(
+                        drivers,
+                        table,
+                        prefix + "open, " + Text.count(rate) + " a second",
+                        driver -> Load.open(driver.connections(), options.round(), (double) rate));
             }
         }
         drivers.forEach(Driver::check);

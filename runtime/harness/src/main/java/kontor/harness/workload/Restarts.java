@@ -54,7 +54,7 @@ final class Restarts {
             var victims = session.builds().stream()
                     .map(build -> victim(session, lineup.kontor(build)))
                     .toList();
-            victims.forEach(victim -> victim.driver.warmUp(session.options.connections, session.options.warmUp));
+            victims.forEach(victim -> victim.driver.warmUp());
             for (int round = 0; round < session.options.rounds(); round++) {
                 for (var victim : victims) {
                     var kontor = victim.kontor;
@@ -91,14 +91,15 @@ final class Restarts {
         var kill = CompletableFuture.runAsync(kontor.node()::kill, later);
         // The load ends with the node.
         driver.send(
-                "until the kill", Load.closed(session.options.connections, Time.seconds(session.options.seconds + 60)));
+                "until the kill",
+                Load.closed(session.options.connections(), Time.seconds(session.options.seconds + 60)));
         kill.join();
     }
 
     // Without metrics before it, which would load classes and give the compilers time.
     private static Sample firstSeconds(Session session, Kontor kontor, Driver driver) {
         double before = Usage.processorSeconds(kontor.processes());
-        var outcome = driver.send("first 5 s", Load.closed(session.options.connections, FIRST_SECONDS));
+        var outcome = driver.send("first 5 s", Load.closed(session.options.connections(), FIRST_SECONDS));
         return Driver.figures(outcome)
                 .with(Figure.READY, kontor.node().readySeconds())
                 .with(Figure.CPU, (Usage.processorSeconds(kontor.processes()) - before) * 1e6 / outcome.succeeded());

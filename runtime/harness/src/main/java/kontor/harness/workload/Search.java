@@ -60,7 +60,7 @@ record Search(Session session, long size) {
                     search.byVector("{\"price\":{\"$lt\":50}}", row -> row % PRICES < 50));
             kinds.put("by vector, one row in 1,000", search.byVector("{\"author\":\"a7\"}", row -> row % AUTHORS == 7));
             kinds.put("by text, no filter", search.byText());
-            Reads.measure(session, table, nodes, kinds, session.options.warmUp);
+            Reads.measure(session, table, nodes, kinds, session.options.warmUp());
         }
     }
 

@@ -47,8 +47,10 @@ public final class Session implements AutoCloseable {
         report.settings("machine", machine());
         report.settings(
                 "method",
-                "medians of rounds of " + Text.number(options.seconds) + " s, after " + Text.number(options.warmUp)
-                        + " s of warm-up");
+                "medians of rounds of " + Text.number(options.seconds) + " s, after "
+                        + (options.warmsUpUntilQuiet()
+                                ? "the default warm-up"
+                                : Text.number(options.warmUp()) + " s of warm-up"));
     }
 
     private static String machine() {

@@ -18,7 +18,7 @@ final class Soak {
 
     static void run(Session session, Table table) {
         var options = session.options;
-        var load = Load.open(options.connections, options.round(), (double)
+        var load = Load.open(options.connections(), options.round(), (double)
                 (options.rates.isEmpty() ? USUAL_RATE : options.rates.getFirst()));
         var plots = Map.of(
                 "rate", Plot.overTime("track: requests a second", Figure.RATE),
@@ -29,7 +29,7 @@ final class Soak {
             stores.start(lineup, List.of(session.sources.benchJar()));
             var kontor = lineup.all().getFirst();
             var driver = new Driver(session, kontor, kontor.track(Requests.keys(options.keys)));
-            driver.warmUp(options.connections, options.warmUp);
+            driver.warmUp();
             for (int round = 1; round <= options.rounds(USUAL_ROUNDS); round++) {
                 long seconds = Math.round(round * options.seconds);
                 var label = "until " + Text.count(seconds) + " s";

@@ -17,11 +17,11 @@ final class Transfers {
 
     static void run(Session session, Table table) {
         long wallets = session.options.keys;
-        Requests.withEachLineup(session, (lineup, prefix) -> {
+        Requests.withLineup(session, List.of(session.sources.benchJar()), lineup -> {
             var banks = lineup.all().stream().map(Bank.class::cast).toList();
             banks.forEach(bank -> bank.openWallets(wallets, OPENING_CENTS));
-            measure(session, table, prefix + Text.count(wallets) + " wallets, ", banks, anyTwo(wallets));
-            measure(session, table, prefix + "one hot wallet, ", banks, withHotWallet(wallets));
+            measure(session, table, Text.count(wallets) + " wallets, ", banks, anyTwo(wallets));
+            measure(session, table, "one hot wallet, ", banks, withHotWallet(wallets));
         });
     }
 

@@ -39,7 +39,7 @@ final class Waiters {
 
     private void measure(Table table, long largest) {
         long began = System.nanoTime();
-        while (Time.secondsSince(began) < session.options.warmUp) {
+        while (Time.secondsSince(began) < session.options.warmUp()) {
             begin();
             wake();
         }

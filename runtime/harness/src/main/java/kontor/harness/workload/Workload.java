@@ -23,6 +23,7 @@ public enum Workload {
     SEARCH(Search::run),
     RECOVER(Restarts::recover),
     FAILOVER(Failover::run),
+    ROLLING(Rolling::run),
     START(Restarts::start),
     BACKUP(Backups::track),
     RESTORE(Backups::restore),
@@ -37,21 +38,20 @@ public enum Workload {
     }
 
     boolean hasPeers() {
-        return isTrack() || this == TRANSFER || this == SIGNUP || this == SMALL_SIGNUP || this == GROWTH;
+        return isStream() || this == GROWTH;
     }
 
     boolean hasStores() {
-        return isTrack()
-                || this == TRANSFER
-                || this == SIGNUP
-                || this == SMALL_SIGNUP
-                || this == IMPORT
-                || this == SOAK
-                || this == FAILOVER;
+        return hasClusters() || this == IMPORT || this == SOAK;
     }
 
     boolean hasClusters() {
-        return isTrack() || this == TRANSFER || this == FAILOVER;
+        return isStream() || this == FAILOVER || this == ROLLING;
+    }
+
+    /** Whether it is a stream of requests that runs on every store. */
+    boolean isStream() {
+        return isTrack() || this == TRANSFER || this == SIGNUP || this == SMALL_SIGNUP;
     }
 
     boolean isTrack() {

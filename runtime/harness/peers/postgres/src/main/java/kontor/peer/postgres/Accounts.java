@@ -13,7 +13,8 @@ final class Accounts {
             create table event (
                 seq bigserial primary key, account text not null, kind text not null, body jsonb, at timestamptz default now());
             create table outbox (seq bigserial primary key, kind text, body jsonb, due timestamptz not null, done timestamptz);
-            create index outbox_due on outbox (due) where done is null""";
+            create index outbox_due on outbox (due) where done is null;
+            create table delivery (seq bigint primary key, kind text not null, body jsonb not null, at timestamptz default now())""";
     private static final String EVENT = "insert into event (account, kind, body) values (?, ?, ?::jsonb)";
     private static final String INCREMENT = """
             insert into account (id, usage) values (?, 1)
@@ -23,9 +24,16 @@ final class Accounts {
     private static final String MAILS = """
             insert into outbox (kind, body, due)
             values ('welcome', ?::jsonb, now()), ('trial', ?::jsonb, now() + interval '14 days')""";
+    // The whole signup also keeps a record of each delivery, with its event.
     private static final String SEND = """
-            update outbox set done = now() where seq in (
-                select seq from outbox where done is null and due <= now() order by due limit 500 for update skip locked)""";
+            with sent as (
+                update outbox set done = now() where seq in (
+                    select seq from outbox where done is null and due <= now() order by due limit 500 for update skip locked)
+                returning seq, kind, body),
+            delivered as (
+                insert into delivery (seq, kind, body) select * from sent where kind in ('mail', 'slack') returning seq, kind),
+            noted as (insert into event (account, kind, body) select seq, 'delivered', to_jsonb(kind) from delivered)
+            select count(*) from sent""";
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final DataSource pool;
@@ -65,8 +73,11 @@ final class Accounts {
     void sendMails() {
         while (true) {
             int sent;
-            try (var connection = pool.getConnection()) {
-                sent = update(connection, SEND);
+            try (var connection = pool.getConnection();
+                    var send = connection.prepareStatement(SEND);
+                    var count = send.executeQuery()) {
+                count.next();
+                sent = count.getInt(1);
                 connection.commit();
             } catch (SQLException e) {
                 System.err.println("the outbox cannot be read: " + e);

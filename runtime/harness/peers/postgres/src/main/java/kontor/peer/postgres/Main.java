@@ -20,6 +20,7 @@ public final class Main {
         config.setAutoCommit(false);
         var pool = new HikariDataSource(config);
         var accounts = new Accounts(pool);
+        var signups = new Signups(pool);
         var wallets = new Wallets(pool);
         var statistics = new Statistics(pool);
         Thread.ofVirtual().start(accounts::sendMails);
@@ -31,6 +32,7 @@ public final class Main {
                         "/track/{id}",
                         call -> call.result(Long.toString(accounts.track(call.pathParam("id"), call.body()))))
                 .post("/signup/{id}", call -> accounts.signup(call.pathParam("id"), call.body()))
+                .post("/whole-signup/{id}", call -> signups.signup(call.pathParam("id"), call.body()))
                 .post(
                         "/wallets/{count}",
                         call -> call.result(Integer.toString(wallets.open(call.pathParam("count"), call.body()))))
