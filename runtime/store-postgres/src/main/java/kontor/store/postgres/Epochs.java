@@ -3,7 +3,6 @@ package kontor.store.postgres;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +24,7 @@ final class Epochs {
     private static final String COLUMNS = "shard, epoch, commits, sequence, written_by";
 
     private final Map<Integer, Owned> owned = new ConcurrentHashMap<>();
-    private final Set<Integer> everOwned = new HashSet<>();
+    private final Set<Integer> everOwned = ConcurrentHashMap.newKeySet();
     private final Runnable onLostCommits;
 
     private record Owned(int shard, long epoch, long commits, Head head) {}

@@ -2,19 +2,21 @@ package kontor.store.postgres;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what a store does, and knows whether its writer is held up. */
+/** Counts what a store does, and knows whether its writers are held up. */
 final class Figures {
     private static final Duration TROUBLE_AFTER = Duration.ofSeconds(3);
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    /** The writer's last failure, and since when it has not succeeded. */
+    /** A writer's last failure, and since when it has not succeeded. */
     private record Outage(KontorException cause, long since) {}
 
     private final Meters meters;
@@ -24,8 +26,7 @@ final class Figures {
     private final LongAdder reads = new LongAdder();
     private final LongAdder unanswered = new LongAdder();
     private volatile int lastBatch;
-    private volatile @Nullable Outage outage;
-    private volatile @Nullable Long askedAt;
+    private final List<Health> writers = new CopyOnWriteArrayList<>();
 
     Figures(Meters meters) {
         this.meters = meters;
@@ -44,47 +45,83 @@ final class Figures {
         meters.read(nanos);
     }
 
-    void asking() {
-        askedAt = System.nanoTime();
-    }
-
-    /** Notes that the writer has done its work, and returns whether that ends an outage. */
-    boolean succeeded() {
-        boolean wasOut = outage != null;
-        outage = null;
-        return wasOut;
-    }
-
-    void answered() {
-        askedAt = null;
-    }
-
-    /** Notes a failure of the writer, and returns whether its cause is new. */
-    boolean failed(KontorException cause) {
-        var before = outage;
-        unanswered.increment();
-        outage = new Outage(cause, before == null ? System.nanoTime() : before.since());
-        return before == null || !before.cause().code().equals(cause.code());
+    /** Returns the health of one more writer. */
+    Health addWriter() {
+        var health = new Health();
+        writers.add(health);
+        return health;
     }
 
     /** Returns why writes wait, unless it may be over in a moment. */
     @Nullable
     KontorException trouble() {
-        var out = outage;
-        var asked = askedAt;
-        long now = System.nanoTime();
-        if (out != null
-                && (now - out.since() > TROUBLE_AFTER.toNanos()
-                        || Code.DISK_FULL.is(out.cause().code()))) {
-            return out.cause();
+        for (var writer : writers) {
+            var trouble = writer.trouble();
+            if (trouble != null) {
+                return trouble;
+            }
         }
-        return asked == null || now - asked < SILENCE.toNanos()
-                ? null
-                : new KontorException(
-                        Code.POSTGRES_UNREACHABLE,
-                        "PostgreSQL has not answered for "
-                                + Duration.ofNanos(now - asked).toSeconds()
-                                + " s; check it, and its synchronous standby if it has one");
+        return null;
+    }
+
+    /** Whether one writer is held up. */
+    final class Health {
+        private volatile @Nullable Outage outage;
+        private volatile @Nullable Long askedAt;
+        private volatile boolean isWorking;
+
+        void asking() {
+            askedAt = System.nanoTime();
+        }
+
+        /** Notes that the writer has done its work, and returns whether that ends an outage. */
+        boolean succeeded() {
+            boolean wasOut = outage != null;
+            outage = null;
+            // An idle writer's probe may have failed, and it may not get another round for long.
+            writers.forEach(Health::endOutageIfIdle);
+            return wasOut;
+        }
+
+        private void endOutageIfIdle() {
+            if (!isWorking) {
+                outage = null;
+            }
+        }
+
+        void working(boolean now) {
+            isWorking = now;
+        }
+
+        void answered() {
+            askedAt = null;
+        }
+
+        /** Notes a failure of the writer, and returns whether its cause is new. */
+        boolean failed(KontorException cause) {
+            var before = outage;
+            unanswered.increment();
+            outage = new Outage(cause, before == null ? System.nanoTime() : before.since());
+            return before == null || !before.cause().code().equals(cause.code());
+        }
+
+        private @Nullable KontorException trouble() {
+            var out = outage;
+            var asked = askedAt;
+            long now = System.nanoTime();
+            if (out != null
+                    && (now - out.since() > TROUBLE_AFTER.toNanos()
+                            || Code.DISK_FULL.is(out.cause().code()))) {
+                return out.cause();
+            }
+            return asked == null || now - asked < SILENCE.toNanos()
+                    ? null
+                    : new KontorException(
+                            Code.POSTGRES_UNREACHABLE,
+                            "PostgreSQL has not answered for "
+                                    + Duration.ofNanos(now - asked).toSeconds()
+                                    + " s; check it, and its synchronous standby if it has one");
+        }
     }
 
     /** Returns the metrics under Prometheus names: totals are counters, the others are gauges. */

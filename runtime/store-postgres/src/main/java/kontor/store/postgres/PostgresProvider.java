@@ -32,6 +32,7 @@ public final class PostgresProvider implements StoreProvider {
                         source.text("store.postgres.url"), source.rotatingSecret("store.postgres.password-file")),
                 source.text("store.postgres.schema"),
                 source.number("store.postgres.connections"),
+                source.number("store.postgres.writers"),
                 source.duration("store.postgres.timeout"),
                 source.bytes("store.postgres.queue")));
     }

@@ -21,12 +21,13 @@ final class PostgresStore extends NodeStore {
     private final Catalog nouns;
     private final Reads reads;
     private final Figures figures;
-    private final Writer writer;
+    private final PostgresWrites writer;
     private final Backend backend;
     private final Store forPeople;
     private final ReportViews views;
 
-    private PostgresStore(Catalog nouns, Reads reads, Figures figures, Writer writer, @Nullable Reads ofPeople) {
+    private PostgresStore(
+            Catalog nouns, Reads reads, Figures figures, PostgresWrites writer, @Nullable Reads ofPeople) {
         this.nouns = nouns;
         this.reads = reads;
         this.figures = figures;
@@ -77,8 +78,7 @@ final class PostgresStore extends NodeStore {
             var nouns = new Catalog(database, mayChange);
             var figures = new Figures(meters);
             var reads = new Reads(database, figures, Integer.MAX_VALUE);
-            var writer = new Writer(reads, nouns, marker, figures);
-            writer.start();
+            var writer = new PostgresWrites(reads, nouns, marker, figures);
             return new PostgresStore(nouns, reads, figures, writer, null);
         } catch (RuntimeException e) {
             database.close();

@@ -140,11 +140,7 @@ final class ServerChecks {
             checks.add(
                     Diagnosis.note(CHECK, "autovacuum is off: the tables grow and slow down", "set autovacuum = on"));
         }
-        int free = Integer.parseInt(value("""
-                SELECT least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
-                    - (SELECT sum(numbackends) FROM pg_stat_database),
-                  (SELECT rolconnlimit - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user)
-                    FROM pg_roles WHERE rolname = session_user AND rolconnlimit >= 0))"""));
+        int free = freeConnections();
         int needed = settings.connections() + PostgresSettings.OTHER_CONNECTIONS;
         if (free < needed && !Connector.isPooled(session.connection())) {
             checks.add(Diagnosis.note(
@@ -152,5 +148,22 @@ final class ServerChecks {
                     Math.max(0, free) + " connections are free, and a node opens up to " + needed,
                     "raise max_connections or the role's limit, or lower KONTOR_POSTGRES_CONNECTIONS"));
         }
+    }
+
+    /** Returns the configured number of writers, or fewer if their connections would be missing elsewhere. A pooler makes clients wait instead. */
+    int writersWithinLimits() throws SQLException {
+        if (Connector.isPooled(session.connection())) {
+            return settings.writers();
+        }
+        int spare = freeConnections() - settings.connections() - PostgresSettings.OTHER_CONNECTIONS;
+        return Math.clamp(1L + spare, 1, settings.writers());
+    }
+
+    private int freeConnections() throws SQLException {
+        return Integer.parseInt(value("""
+                SELECT least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+                    - (SELECT sum(numbackends) FROM pg_stat_database),
+                  (SELECT rolconnlimit - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user)
+                    FROM pg_roles WHERE rolname = session_user AND rolconnlimit >= 0))"""));
     }
 }

@@ -1,22 +1,31 @@
 package kontor.store.postgres;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.rows.RowWrite;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that wait for the writer. */
+/**
+ * The requests that wait for the writers. A shard is in one round at a time, so its writes stay in order. A further round begins beside
+ * those in progress only for enough work, so that transactions stay large.
+ */
 final class WriteQueue {
     private static final int MOST_WRITES = 1_000;
     private static final long MOST_BYTES = 4L << 20;
+
+    /** With this much work, such as 20 small events with their runs, the fixed cost of a transaction is a small part. */
+    static final long BYTES_FOR_FURTHER_ROUND = 48 << 10;
 
     /** A write. It counts against the queue's size until it has ended. */
     final class Waiting {
@@ -24,6 +33,7 @@ final class WriteQueue {
         private final long epoch;
         private final Write write;
         private final long size;
+        private final long arrived = System.nanoTime();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
 
         private Waiting(int shard, long epoch, Write write) {
@@ -45,6 +55,16 @@ final class WriteQueue {
             return write;
         }
 
+        /** Returns the value of {@link System#nanoTime} at which it was queued. */
+        long arrived() {
+            return arrived;
+        }
+
+        // The items of an archive bring their positions, and depend on the items of other shards before them.
+        private boolean needsTotalOrder() {
+            return write instanceof RowWrite;
+        }
+
         void end(@Nullable Throwable failure) {
             if (!done.isDone()) {
                 bytes.addAndGet(-size);
@@ -56,14 +76,27 @@ final class WriteQueue {
     /** A request for a shard's next epoch. */
     record Claim(int shard, CompletableFuture<Long> epoch) {}
 
-    /** The work of one round; all of it is empty after a time without requests. */
-    record Round(List<Claim> claims, List<Waiting> writes) {}
+    /** The work of one writer; all of it is empty after a time without requests. */
+    static final class Round {
+        final List<Claim> claims = new ArrayList<>();
+        final List<Waiting> writes = new ArrayList<>();
+        private final BitSet shards = new BitSet();
+        private final long began = System.nanoTime();
+        private boolean isAlone;
+
+        boolean isEmpty() {
+            return claims.isEmpty() && writes.isEmpty();
+        }
+    }
 
     private final long maxBytes;
     private final AtomicLong bytes = new AtomicLong();
-    private final ArrayDeque<Waiting> writes = new ArrayDeque<>();
+    private final List<Waiting> writes = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
-    private CompletableFuture<Void> last = CompletableFuture.allOf();
+    private final List<Round> inProgress = new ArrayList<>();
+    private long waitingBytes;
+    private int waitingInTotalOrder;
+    private long idleSince = System.nanoTime();
     private boolean closed;
 
     WriteQueue(long maxBytes) {
@@ -84,23 +117,43 @@ final class WriteQueue {
             }
             bytes.addAndGet(waiting.size);
             writes.add(waiting);
-            last = waiting.done;
-            notifyAll();
+            count(waiting, 1);
+            wakeWriterIfWorthwhile();
         }
         return waiting.done;
+    }
+
+    private void count(Waiting waiting, int sign) {
+        waitingBytes += sign * waiting.size;
+        waitingInTotalOrder += waiting.needsTotalOrder() ? sign : 0;
     }
 
     synchronized CompletionStage<Long> claim(int shard) {
         refuseIfClosed();
         var claim = new Claim(shard, new CompletableFuture<>());
         claims.add(claim);
-        notifyAll();
+        wakeWriterIfWorthwhile();
         return claim.epoch();
     }
 
-    /** Completes with the last write so far. The writer ends them in their order. */
+    // All writers wait for the same thing, so one is enough.
+    private void wakeWriterIfWorthwhile() {
+        if (mayBeginRound()) {
+            notify();
+        }
+    }
+
+    private boolean mayBeginRound() {
+        return inProgress.isEmpty()
+                ? !writes.isEmpty() || !claims.isEmpty()
+                : waitingBytes >= BYTES_FOR_FURTHER_ROUND && waitingInTotalOrder == 0 && !inProgress.getFirst().isAlone;
+    }
+
+    /** Completes when all writes so far have ended. */
     synchronized CompletionStage<Void> settled() {
-        return last.exceptionally(_ -> null);
+        var open = Stream.concat(inProgress.stream().flatMap(round -> round.writes.stream()), writes.stream());
+        return CompletableFuture.allOf(open.map(write -> write.done).toArray(CompletableFuture[]::new))
+                .exceptionally(_ -> null);
     }
 
     synchronized void refuseIfClosed() {
@@ -109,22 +162,63 @@ final class WriteQueue {
         }
     }
 
-    /** Waits a while for requests, and returns them; null once the queue is closed and empty. */
-    @SuppressWarnings("WaitNotInLoop") // An empty round is harmless.
+    /**
+     * Waits for a round, which the caller must {@link #finish}. After that much time without any, one caller gets an empty round. Returns
+     * null once the queue is closed and empty.
+     */
     synchronized @Nullable Round take(Duration patience) throws InterruptedException {
-        if (writes.isEmpty() && claims.isEmpty()) {
-            if (closed) {
-                return null;
+        while (!closed || !writes.isEmpty() || !claims.isEmpty()) {
+            var round = mayBeginRound() ? nextRound() : null;
+            if (round == null && inProgress.isEmpty() && System.nanoTime() - idleSince >= patience.toNanos()) {
+                round = new Round();
+            }
+            if (round != null) {
+                inProgress.add(round);
+                wakeWriterIfWorthwhile();
+                return round;
             }
             wait(patience.toMillis());
         }
-        var round = new Round(List.copyOf(claims), new ArrayList<>());
-        claims.clear();
-        for (long taken = 0; !writes.isEmpty() && round.writes().size() < MOST_WRITES && taken < MOST_BYTES; ) {
-            taken += writes.getFirst().size;
-            round.writes().add(writes.removeFirst());
+        notifyAll();
+        return null;
+    }
+
+    /** Takes the requests of the shards that are in no round. Returns null if they are too few for a further round. */
+    private @Nullable Round nextRound() {
+        var busy = new BitSet();
+        inProgress.forEach(other -> busy.or(other.shards));
+        var round = new Round();
+        long taken = 0;
+        for (var write : writes) {
+            if (!busy.get(write.shard) && round.writes.size() < MOST_WRITES && taken < MOST_BYTES) {
+                round.writes.add(write);
+                taken += write.size;
+            }
         }
+        if (!inProgress.isEmpty() && taken < BYTES_FOR_FURTHER_ROUND) {
+            return null;
+        }
+        writes.removeAll(new HashSet<>(round.writes));
+        for (var write : round.writes) {
+            count(write, -1);
+            round.shards.set(write.shard);
+            round.isAlone |= write.needsTotalOrder();
+        }
+        claims.removeIf(claim -> !busy.get(claim.shard()) && round.claims.add(claim));
+        round.claims.forEach(claim -> round.shards.set(claim.shard()));
         return round;
+    }
+
+    /** Releases the shards of a round whose requests have all ended. Its writer is about to {@link #take} the next. */
+    synchronized void finish(Round round) {
+        inProgress.remove(round);
+        idleSince = System.nanoTime();
+    }
+
+    /** Whether a round other than this one has been in progress for that long. */
+    synchronized boolean isAnotherSlow(Round own, Duration limit) {
+        return inProgress.stream()
+                .anyMatch(round -> !round.equals(own) && System.nanoTime() - round.began > limit.toNanos());
     }
 
     synchronized int size() {

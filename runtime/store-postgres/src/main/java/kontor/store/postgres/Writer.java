@@ -4,108 +4,72 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import kontor.kernel.backend.Parallel;
-import kontor.kernel.backend.ShardWrites;
-import kontor.kernel.port.Write;
-import kontor.kernel.rows.WriteConflicts;
-import kontor.sdk.KontorException;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's only writer of shards: one thread with one connection, which commits all that has waited for it as one {@link Batch}. While the
- * server is away, full or read-only, it keeps its writes and tries again.
+ * A thread that commits a round of the {@link WriteQueue} as one {@link Batch}. While the server is away, full or read-only, it keeps its
+ * writes and tries again.
  */
-final class Writer implements ShardWrites, AutoCloseable {
+final class Writer {
     private static final Logger LOG = LoggerFactory.getLogger(Writer.class);
     private static final Duration IDLE = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(200);
-    private static final Duration REPLAN = Duration.ofSeconds(2);
     private static final int MOST_RACES = 5;
 
+    /** A shard decides its next record while the previous one waits for the server, and queues it within this time after the outage. */
+    private static final Duration AFTER_OUTAGE = Duration.ofSeconds(5);
+
+    /** Another writer that has had no answer for this long may be the first to learn of a failover. */
+    private static final Duration SUSPICIOUS_SILENCE = Duration.ofSeconds(1);
+
     private final Database database;
-    private final Reads reads;
     private final Catalog nouns;
     private final Tables.Marker store;
     private final Figures figures;
+    private final Figures.Health health;
     private final WriteQueue queue;
     private final Epochs epochs;
+    private final PlanAges plans;
+    private final AtomicLong suspectUntil;
     private final PackedBodies bodies = new PackedBodies();
-    private final Thread thread =
-            Thread.ofPlatform().daemon().name("kontor-postgres-writer").unstarted(this::run);
-    private long planned = System.nanoTime();
-    /** Whether writes may be waiting that were made before the server was away. */
-    private boolean mayFollowFailover;
 
-    Writer(Reads reads, Catalog nouns, Tables.Marker store, Figures figures) {
-        var settings = reads.database().settings();
-        this.database = new Database(settings, "writer", 1, reads.database().marks());
-        this.epochs = new Epochs(database.marks()::lose);
-        this.reads = reads;
-        this.nouns = nouns;
-        this.store = store;
-        this.figures = figures;
-        this.queue = new WriteQueue(settings.queueBytes());
+    /**
+     * The parts that all writers of a node share.
+     *
+     * @param suspectUntil the value of {@link System#nanoTime} up to which queued writes may have been made before the server was away
+     */
+    record Shared(
+            Database database,
+            Catalog nouns,
+            Tables.Marker store,
+            Figures figures,
+            WriteQueue queue,
+            Epochs epochs,
+            PlanAges plans,
+            AtomicLong suspectUntil) {}
+
+    Writer(Shared shared) {
+        this.database = shared.database();
+        this.nouns = shared.nouns();
+        this.store = shared.store();
+        this.figures = shared.figures();
+        this.health = figures.addWriter();
+        this.queue = shared.queue();
+        this.epochs = shared.epochs();
+        this.plans = shared.plans();
+        this.suspectUntil = shared.suspectUntil();
     }
 
-    void start() {
-        thread.start();
-    }
-
-    WriteQueue queue() {
-        return queue;
-    }
-
-    @Override
-    public CompletionStage<Long> own(int shard) {
-        return Parallel.catching(() -> queue.claim(checked(shard)));
-    }
-
-    private int checked(int shard) {
-        if (shard < 0 || shard >= store.shards()) {
-            throw WriteConflicts.unknown("shard", Integer.toString(shard));
-        }
-        return shard;
-    }
-
-    @Override
-    public boolean owns(int shard, long epoch) {
-        return epochs.owns(shard, epoch);
-    }
-
-    @Override
-    public CompletionStage<Boolean> stillOwns(int shard, long epoch) {
-        return reads.plain(session -> epochs.isCurrent(session, shard, epoch));
-    }
-
-    @Override
-    public CompletionStage<Void> write(int shard, long epoch, Write write) {
-        return Parallel.catching(() -> {
-            // An unknown noun is refused here, before it can break up a batch.
-            Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
-            return queue.write(checked(shard), epoch, write);
-        });
-    }
-
-    @Override
-    public CompletionStage<Void> settled() {
-        return queue.settled();
-    }
-
-    @Override
-    public @Nullable KontorException diskFull() {
-        return figures.trouble();
-    }
-
-    // --- the writer's thread
-
-    private void run() {
+    void run() {
         try {
             for (var round = queue.take(IDLE); round != null; round = queue.take(IDLE)) {
+                health.working(true);
                 work(round);
+                health.working(false);
+                queue.finish(round);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -115,17 +79,15 @@ final class Writer implements ShardWrites, AutoCloseable {
     private void work(WriteQueue.Round round) {
         try {
             claim(round);
-            if (!round.writes().isEmpty()) {
-                write(round.writes());
+            if (!round.writes.isEmpty()) {
+                write(round, round.writes);
             }
-            boolean isIdle = round.writes().isEmpty() && round.claims().isEmpty();
-            mayFollowFailover &= queue.size() > 0;
-            if ((!isIdle || probe()) && figures.succeeded()) {
+            if ((!round.isEmpty() || probe()) && health.succeeded()) {
                 LOG.info("PostgreSQL takes writes again");
             }
         } catch (RuntimeException | Error e) {
-            round.claims().forEach(claim -> claim.epoch().completeExceptionally(e));
-            round.writes().forEach(write -> write.end(e));
+            round.claims.forEach(claim -> claim.epoch().completeExceptionally(e));
+            round.writes.forEach(write -> write.end(e));
         }
     }
 
@@ -143,8 +105,8 @@ final class Writer implements ShardWrites, AutoCloseable {
     // A store that has never owned a shard takes it with its first write, as a tool does.
     private void claim(WriteQueue.Round round) {
         var shards = new HashSet<Integer>();
-        round.claims().forEach(claim -> shards.add(claim.shard()));
-        round.writes().stream()
+        round.claims.forEach(claim -> shards.add(claim.shard()));
+        round.writes.stream()
                 .map(WriteQueue.Waiting::shard)
                 .filter(shard -> !epochs.wasEverOwned(shard))
                 .forEach(shards::add);
@@ -153,43 +115,45 @@ final class Writer implements ShardWrites, AutoCloseable {
                 store.check(session);
                 return epochs.own(session, shards);
             });
-            round.claims().forEach(claim -> claim.epoch().complete(granted.get(claim.shard())));
+            round.claims.forEach(claim -> claim.epoch().complete(granted.get(claim.shard())));
         }
     }
 
-    private void write(List<WriteQueue.Waiting> writes) {
+    private void write(WriteQueue.Round round, List<WriteQueue.Waiting> writes) {
         long start = System.nanoTime();
         int races = 0;
         for (boolean trusting = true; ; trusting = false) {
             var batch = new Batch(writes, epochs, store.shards(), bodies, trusting);
             try {
-                if (commit(batch, writes, trusting)) {
+                if (commit(round, batch, writes, trusting)) {
                     batch.answer(figures, System.nanoTime() - start);
                     return;
                 }
             } catch (SQLException e) {
                 if (!Failures.isRace(e) || ++races > MOST_RACES) {
-                    split(writes, Failures.of(e, database.settings()));
+                    split(round, writes, Failures.of(e, database.settings()));
                     return;
                 }
             } catch (RuntimeException e) {
-                split(writes, e);
+                split(round, writes, e);
                 return;
             }
         }
     }
 
     /** Returns whether a batch is committed. If it is not, it never will be. Throws if the server has refused its content. */
-    private boolean commit(Batch batch, List<WriteQueue.Waiting> writes, boolean trusting) throws SQLException {
+    private boolean commit(WriteQueue.Round round, Batch batch, List<WriteQueue.Waiting> writes, boolean trusting)
+            throws SQLException {
         try {
             return ask(session -> {
                 if (!trusting) {
                     store.check(session);
                 }
-                if (mayFollowFailover) {
+                if (writes.getFirst().arrived() - suspectUntil.get() < 0
+                        || queue.isAnotherSlow(round, SUSPICIOUS_SILENCE)) {
                     refuseLostEnvelopes(session, writes);
                 }
-                replan(session);
+                plans.discardIfOld(session);
                 return batch.commit(session, nouns);
             });
         } catch (SQLException e) {
@@ -212,22 +176,14 @@ final class Writer implements ShardWrites, AutoCloseable {
         }
     }
 
-    // A plan that was made for a table of three rows must not outlive them by the minute that autovacuum takes.
-    private void replan(Session session) throws SQLException {
-        if (System.nanoTime() - planned > REPLAN.toNanos()) {
-            planned = System.nanoTime();
-            session.update("DISCARD PLANS");
-        }
-    }
-
     // One write is at fault, and must fail alone.
-    private void split(List<WriteQueue.Waiting> writes, RuntimeException failure) {
+    private void split(WriteQueue.Round round, List<WriteQueue.Waiting> writes, RuntimeException failure) {
         queue.refuseIfClosed();
         if (writes.size() == 1) {
             writes.getFirst().end(failure);
         } else {
-            write(writes.subList(0, writes.size() / 2));
-            write(writes.subList(writes.size() / 2, writes.size()));
+            write(round, writes.subList(0, writes.size() / 2));
+            write(round, writes.subList(writes.size() / 2, writes.size()));
         }
     }
 
@@ -243,11 +199,11 @@ final class Writer implements ShardWrites, AutoCloseable {
     }
 
     private <T> T ask(Database.Work<T> work) throws SQLException {
-        figures.asking();
+        health.asking();
         try {
             return database.attempt(work);
         } finally {
-            figures.answered();
+            health.answered();
         }
     }
 
@@ -269,25 +225,12 @@ final class Writer implements ShardWrites, AutoCloseable {
     }
 
     private void note(SQLException failure) {
-        mayFollowFailover |= Failures.isOutage(failure);
-        var cause = Failures.of(failure, database.settings());
-        if (figures.failed(cause)) {
-            LOG.warn("writes wait, and nothing that was acknowledged is lost: {}", cause.toString());
+        if (Failures.isOutage(failure)) {
+            suspectUntil.set(System.nanoTime() + AFTER_OUTAGE.toNanos());
         }
-    }
-
-    /** Finishes the waiting writes, if the server takes them in time, and fails the others. */
-    @Override
-    public void close() {
-        queue.close();
-        try {
-            if (thread.getState() != Thread.State.NEW) {
-                var _ = thread.join(database.settings().timeout());
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } finally {
-            database.close();
+        var cause = Failures.of(failure, database.settings());
+        if (health.failed(cause)) {
+            LOG.warn("writes wait, and nothing that was acknowledged is lost: {}", cause.toString());
         }
     }
 }

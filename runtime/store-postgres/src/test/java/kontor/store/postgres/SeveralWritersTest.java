@@ -1,0 +1,153 @@
+package kontor.store.postgres;
+
+import static kontor.kernel.port.Futures.await;
+import static kontor.testkit.contract.StoreFixtures.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import kontor.kernel.model.Json;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.testkit.contract.StoreFixtures;
+import kontor.testkit.postgres.PostgresServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The writers of one node side by side, on a real server. */
+@Tag("slow")
+@Timeout(180)
+final class SeveralWritersTest {
+    private static final int GATE = 4_711;
+
+    private final PostgresSettings settings = Schemas.fresh();
+
+    private static ShardRecord record(int shard, long sequence, String id, long bytes) {
+        var data = Json.object().put("text", "x".repeat((int) bytes));
+        return new ShardRecord(
+                shard,
+                sequence,
+                1,
+                List.of(new ShardEvent.Accepted(message(id, "Thing.asked", "subject", data, 1), List.of())));
+    }
+
+    /** A record that is worth a further writer by itself. */
+    private static ShardRecord large(int shard, long sequence, String id) {
+        return record(shard, sequence, id, WriteQueue.BYTES_FOR_FURTHER_ROUND);
+    }
+
+    private static PostgresStore owningAll(PostgresSettings settings) {
+        var store = Schemas.open(settings);
+        IntStream.range(0, StoreFixtures.SHARDS).forEach(shard -> await(store.own(shard)));
+        return store;
+    }
+
+    private List<String> stored() {
+        return Schemas.query(settings, "SELECT id FROM {schema}.message ORDER BY position");
+    }
+
+    /** Submits a write whose transaction stays open until the returned connection is closed. */
+    private Connection holdUp(PostgresStore store, ShardRecord record) throws SQLException {
+        Schemas.query(settings, """
+                CREATE FUNCTION {schema}.hook() RETURNS trigger LANGUAGE plpgsql SET lock_timeout = 0
+                    AS $$ BEGIN PERFORM pg_advisory_xact_lock(%d); RETURN NEW; END $$;
+                CREATE TRIGGER hook BEFORE INSERT ON {schema}.message FOR EACH ROW WHEN (NEW.id = 'held') EXECUTE FUNCTION {schema}.hook()
+                """.formatted(GATE));
+        var gate = new Connector(settings).getConnection();
+        new Session(gate, settings.schema()).update("SELECT pg_advisory_lock(" + GATE + ")");
+        var _ = store.write(record);
+        while (Schemas.query(settings, "SELECT 1 FROM pg_locks WHERE objid = " + GATE + " AND NOT granted")
+                .isEmpty()) {
+            LockSupport.parkNanos(5_000_000);
+        }
+        return gate;
+    }
+
+    @Test
+    void otherShardsCommitBesideASlowTransactionWhileItsOwnShardWaits() throws SQLException {
+        try (var store = owningAll(settings)) {
+            CompletionStage<Void> settled;
+            try (var _ = holdUp(store, record(0, 1, "held", 1))) {
+                var behind = store.write(large(0, 2, "behind"));
+                await(store.write(large(1, 1, "beside")));
+                settled = store.settled();
+
+                assertThat(stored()).containsExactly("beside");
+                assertThat(behind).isNotDone();
+                assertThat(settled).isNotDone();
+            }
+            await(settled);
+
+            assertThat(stored()).containsExactly("held", "beside", "behind");
+        }
+    }
+
+    @Test
+    void anIdThatTwoWritersInsertAtOnceIsStoredOnce() throws SQLException {
+        try (var store = owningAll(settings)) {
+            CompletionStage<Void> second;
+            try (var _ = holdUp(store, record(0, 1, "held", 1))) {
+                second = store.write(large(1, 1, "held"));
+            }
+
+            assertThat(second.handle((_, failure) -> String.valueOf(failure))
+                            .toCompletableFuture()
+                            .join())
+                    .contains("KON-3009");
+            assertThat(stored()).containsExactly("held");
+        }
+    }
+
+    @Test
+    void everyWriteTakesEffectOnceAndInOrderWhileTheServerEndsTheWritersSessions() {
+        int records = 40;
+        try (var store = owningAll(settings)) {
+            var shards = IntStream.range(0, StoreFixtures.SHARDS)
+                    .mapToObj(shard -> CompletableFuture.runAsync(
+                            () -> IntStream.rangeClosed(1, records)
+                                    .forEach(n -> await(store.write(large(shard, n, shard + "-" + n)))),
+                            Thread::startVirtualThread))
+                    .toArray(CompletableFuture[]::new);
+            var all = CompletableFuture.allOf(shards);
+            int ended = 0;
+            while (!all.isDone() && ended < 12) {
+                ended += Schemas.query(
+                                settings,
+                                "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'"
+                                        + " AND classid = '{schema}.message_position'::regclass LIMIT 1")
+                        .size();
+            }
+            all.join();
+
+            assertThat(ended).isPositive();
+            var ids = stored();
+            IntStream.range(0, StoreFixtures.SHARDS)
+                    .forEach(shard -> assertThat(ids.stream().filter(id -> id.startsWith(shard + "-")))
+                            .containsExactlyElementsOf(IntStream.rangeClosed(1, records)
+                                    .mapToObj(n -> shard + "-" + n)
+                                    .toList()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "21, 1", "23, 3", "-1, 4"})
+    void furtherWritersTakeOnlyTheConnectionsThatTheRoleCanSpare(int limit, int writers) throws SQLException {
+        var role = "limited_" + settings.schema();
+        Schemas.admin("postgres", "CREATE ROLE " + role + " LOGIN PASSWORD 'p' CONNECTION LIMIT " + limit);
+        var limited = PostgresSettings.of(
+                Schemas.url(role, "p", PostgresServer.shared().port(), Schemas.DATABASE), settings.schema());
+
+        try (var connection = new Connector(limited).getConnection()) {
+            assertThat(new ServerChecks(new Session(connection, limited.schema()), limited).writersWithinLimits())
+                    .isEqualTo(writers);
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package kontor.store.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import kontor.kernel.rows.RowAccess;
+import kontor.kernel.rows.RowWrite;
+import kontor.kernel.shard.ShardRecord;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+final class WriteQueueTest {
+    private static final long ENOUGH = WriteQueue.BYTES_FOR_FURTHER_ROUND;
+
+    private final WriteQueue queue = new WriteQueue(Long.MAX_VALUE);
+
+    private record Item(int shard) implements RowWrite {
+        @Override
+        public <X extends Exception> void apply(RowAccess<X> rows) {}
+
+        @Override
+        public long estimatedBytes() {
+            return 1;
+        }
+    }
+
+    private void add(int shard, long bytes) {
+        var _ = queue.write(shard, 1, new ShardRecord(shard, 1, 1, List.of(), bytes));
+    }
+
+    /** Returns the next round, or null if a writer would have to wait for it. */
+    private WriteQueue.@Nullable Round poll() {
+        Thread.currentThread().interrupt();
+        try {
+            return queue.take(Duration.ofHours(1));
+        } catch (InterruptedException _) {
+            return null;
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    private static List<Integer> shards(WriteQueue.Round round) {
+        return round.writes.stream().map(WriteQueue.Waiting::shard).toList();
+    }
+
+    @Test
+    void aFurtherRoundBeginsOnlyForEnoughWorkOfOtherShards() {
+        add(0, 1);
+        var first = poll();
+        add(1, 1);
+        assertThat(poll()).isNull();
+        add(0, ENOUGH);
+        var _ = queue.claim(0);
+        assertThat(poll()).isNull();
+
+        add(2, ENOUGH);
+        var further = poll();
+
+        assertThat(shards(further)).containsExactly(1, 2);
+        assertThat(further.claims).isEmpty();
+        queue.finish(first);
+        var next = poll();
+        assertThat(shards(next)).containsExactly(0);
+        assertThat(next.claims).hasSize(1);
+    }
+
+    @Test
+    void theItemsOfAnArchiveAreWrittenBesideNothingElse() {
+        add(0, 1);
+        var first = poll();
+        var _ = queue.write(1, 1, new Item(1));
+        add(2, ENOUGH);
+        assertThat(poll()).isNull();
+
+        queue.finish(first);
+
+        assertThat(shards(poll())).containsExactly(1, 2);
+        add(3, ENOUGH);
+        assertThat(poll()).isNull();
+    }
+
+    @Test
+    void randomWritesOfAShardAreTakenInOrderAndNeverByTwoRoundsAtOnce() {
+        var random = new Random(53);
+        var open = new ArrayList<WriteQueue.Round>();
+        var lastTaken = new long[8];
+        long number = 0;
+        for (int step = 0; step < 5_000; step++) {
+            int shard = random.nextInt(lastTaken.length);
+            var _ = queue.write(shard, ++number, new ShardRecord(shard, 1, 1, List.of(), random.nextLong(ENOUGH / 2)));
+            var round = random.nextBoolean() ? poll() : null;
+            if (round != null) {
+                open.forEach(other -> assertThat(shards(other)).doesNotContainAnyElementsOf(shards(round)));
+                for (var write : round.writes) {
+                    assertThat(write.epoch()).isGreaterThan(lastTaken[write.shard()]);
+                    lastTaken[write.shard()] = write.epoch();
+                }
+                open.add(round);
+            }
+            if (!open.isEmpty() && random.nextInt(6) == 0) {
+                queue.finish(open.remove(random.nextInt(open.size())));
+            }
+        }
+        assertThat(lastTaken).doesNotContain(0);
+    }
+}
