@@ -10,12 +10,17 @@ import kontor.sdk.KontorException;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.table.EncodedWrite;
+import kontor.store.embedded.table.RecentRuns;
 import kontor.store.embedded.table.SqliteRowAccess;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the writes of all shards to the one writer. The folder's lock is the fence: one process has every shard, in one epoch. */
-record EmbeddedWrites(LogWriter writer, NounCatalog nouns) implements ShardWrites {
+record EmbeddedWrites(LogWriter writer, NounCatalog nouns, RecentRuns runs) implements ShardWrites {
     private static final long EPOCH = 1;
+
+    EmbeddedWrites(LogWriter writer, NounCatalog nouns) {
+        this(writer, nouns, new RecentRuns());
+    }
 
     @Override
     public CompletionStage<Long> own(int shard) {
@@ -29,7 +34,7 @@ record EmbeddedWrites(LogWriter writer, NounCatalog nouns) implements ShardWrite
 
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
-        var encoded = new EncodedWrite(write);
+        var encoded = new EncodedWrite(write, runs);
         return writer.submit(
                 List.of(tables -> SqliteRowAccess.apply(encoded, tables, nouns, shard)), WriteSizes.of(write));
     }

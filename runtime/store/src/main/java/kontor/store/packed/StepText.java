@@ -48,6 +48,11 @@ public record StepText(
         return new StepRecord(index, kind, target, hash, Json.parseOwn(request), known, startedAt, endedAt, attempts);
     }
 
+    /** Returns this step with its outcome. */
+    public StepText ended(String with, Instant at) {
+        return new StepText(index, kind, target, hash, request, with, startedAt, at, attempts);
+    }
+
     /** Returns about as many bytes as {@link #write} takes. */
     public int size() {
         return 64 + target.length() + request.length() + (outcome == null ? 0 : outcome.length());

@@ -7,6 +7,7 @@ import static kontor.testkit.contract.StoreFixtures.openStep;
 import static kontor.testkit.contract.StoreFixtures.run;
 import static kontor.testkit.contract.StoreFixtures.step;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -20,6 +21,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
 import org.junit.jupiter.api.Test;
 
 /** A store may keep a run that has ended, and values that repeat, in a form of its own. All of it reads as it was written. */
@@ -105,6 +107,19 @@ public interface EndedRunContract extends StoreUnderTest {
                     .map(one -> one.run())
                     .containsExactly(run);
         }
+    }
+
+    @Test
+    default void aRunEndsWithoutTheStepsOfARecordThatWasRefused() {
+        var first = repeating(0, letter(20));
+        var run = started(message("m-1", "Thing.asked", "x", letter(20), 1), first);
+        var outOfOrder =
+                new ShardRecord(1, 9, 1, List.of(new ShardEvent.Stepped("r-1", List.of(repeating(1, letter(30))))));
+        assertThatThrownBy(() -> got(store().write(outOfOrder))).hasMessageContaining("KON-3009");
+
+        record(1, 2, new ShardEvent.Moved(run.ended(RunState.COMPLETED, at(3), null, null)));
+
+        assertThat(steps()).containsExactly(first);
     }
 
     @Test

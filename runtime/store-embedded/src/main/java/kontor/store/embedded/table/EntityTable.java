@@ -26,7 +26,7 @@ public final class EntityTable {
     private final SqlConnection db;
     private final Map<Key, Head> heads = new LRUMap<>(MAX_CACHED, 1024);
     private final Map<Integer, Long> lastRows = new HashMap<>();
-    private final RecentRows<String> longChanges = new RecentRows<>(String::length);
+    private final RecentRows<Long, String> longChanges = new RecentRows<>(String::length);
     private long last;
 
     EntityTable(SqlConnection db) throws SQLException {
@@ -69,14 +69,14 @@ public final class EntityTable {
     }
 
     /** Adds the event, and writes the row unless a later write has {@code overwritten} it. */
-    Appended apply(
-            SqliteNounTable table, Stored stored, EncodedWrite.Value change, boolean overwritten, VectorTable vectors)
+    Appended apply(SqliteNounTable table, Stored stored, EncodedWrite encoded, boolean overwritten, VectorTable vectors)
             throws SQLException {
         var key = new Key(table.number(), stored.id());
         var event = stored.event();
+        var change = encoded.value(event.change());
         var head = event.version() == 1 ? Head.NONE : head(table, key);
         long row = head.version() == 0 ? nextRow(table) : head.row();
-        long number = append(table.number(), row, head, event, change.stored());
+        long number = append(table.number(), row, head, event, change.stored(), encoded.provenance(event));
         if (!overwritten) {
             write(table, stored, row, number);
         }
@@ -89,6 +89,12 @@ public final class EntityTable {
             longChanges.put(number, change.text());
         }
         return appended;
+    }
+
+    /** Returns the change of a long event if it was written lately. */
+    @Nullable
+    String recentChange(long event) {
+        return longChanges.get(event);
     }
 
     /** Returns the change of a long event, as a value of its column; null if the event is missing. */
@@ -122,7 +128,9 @@ public final class EntityTable {
         return next;
     }
 
-    private long append(int noun, long row, Head head, EntityEvent event, Object change) throws SQLException {
+    private long append(
+            int noun, long row, Head head, EntityEvent event, Object change, EncodedWrite.Provenance provenance)
+            throws SQLException {
         long number = last + 1;
         db.update(
                 "INSERT INTO k_event(event, noun, entity, version, time, kind, change, cause, run, step, request, hash,"
@@ -134,11 +142,11 @@ public final class EntityTable {
                 TimeColumns.of(event.time()),
                 event.kind().word(),
                 change,
-                PackedColumns.cause(event.cause(), event.key().run()),
+                provenance.cause(),
                 event.key().run(),
                 event.key().step(),
                 PackedColumns.hash(event.key().hash()),
-                PackedColumns.hash(event.hash()),
+                provenance.hash(),
                 head.version() == 0 ? null : head.event());
         if (event.version() % SqliteSchema.MARK_INTERVAL == 0) {
             db.update(

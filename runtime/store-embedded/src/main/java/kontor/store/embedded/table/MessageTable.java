@@ -10,13 +10,14 @@ import kontor.store.embedded.schema.SqliteSchema;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.Deflation;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the message log. */
 final class MessageTable {
 
     private final SqlConnection db;
     private final int shards;
-    private final RecentRows<String> recentData = new RecentRows<>(String::length);
+    private final RecentRows<Long, String> recentData = new RecentRows<>(String::length);
 
     private long last;
     private long latest = Long.MIN_VALUE;
@@ -44,8 +45,8 @@ final class MessageTable {
     }
 
     /** Appends a message that an entity's write caused. It belongs to its subject's shard, whichever shard wrote it. */
-    void appendCaused(Message message, EncodedWrite.Value data, boolean pending) throws SQLException {
-        append(message, data, Ids.shard(message.subject(), shards), pending, 0, 0);
+    void appendCaused(Message message, EncodedWrite encoded, boolean pending) throws SQLException {
+        append(message, encoded, Ids.shard(message.subject(), shards), pending, 0, 0);
     }
 
     /** Appends such a message that has no runs, and takes its data, hash and cause from the event with this number. */
@@ -68,8 +69,10 @@ final class MessageTable {
     }
 
     /** Appends a message, and returns its position. Refused with KON-3009 if its source and id are taken. */
-    long append(Message message, EncodedWrite.Value data, int shard, boolean pending, long firstRun, int runs)
+    long append(Message message, EncodedWrite encoded, int shard, boolean pending, long firstRun, int runs)
             throws SQLException {
+        var data = encoded.value(message.data());
+        var provenance = encoded.provenance(message);
         long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
                         + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
@@ -83,8 +86,8 @@ final class MessageTable {
                 TimeColumns.of(message.time()),
                 TimeColumns.of(message.accepted()),
                 data.stored(),
-                PackedColumns.hash(message.hash()),
-                PackedColumns.cause(message.cause(), message.id()),
+                provenance.hash(),
+                provenance.cause(),
                 message.depth(),
                 JsonColumns.reply(message.replyTo()),
                 pending ? 1 : null,
@@ -103,6 +106,12 @@ final class MessageTable {
         }
         last++;
         updateBlock(last, TimeColumns.clampedNanos(message.accepted()));
+    }
+
+    /** Returns the data of a message with runs if it was written lately. */
+    @Nullable
+    String recentData(long position) {
+        return recentData.get(position);
     }
 
     /** Returns the data of a message with runs, in UTF-8. */

@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Values that the writer has just written, by the numbers of their rows, so that the end of a run need not read them again. */
-final class RecentRows<V> {
+/** Values that have just been written, by the numbers or ids of their rows, so that the end of a run need not read them again. */
+final class RecentRows<K, V> {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final int MAX_BYTES_OF_A_VALUE = MAX_BYTES / 64;
     private static final int BYTES_OF_AN_ENTRY = 128;
 
-    private final LinkedHashMap<Long, V> values = new LinkedHashMap<>();
+    private final LinkedHashMap<K, V> values = new LinkedHashMap<>();
     private final ToIntFunction<V> size;
     private long bytes;
 
@@ -19,7 +19,7 @@ final class RecentRows<V> {
         this.size = size;
     }
 
-    void put(long row, V value) {
+    void put(K row, V value) {
         take(row);
         int own = size.applyAsInt(value);
         if (own <= MAX_BYTES_OF_A_VALUE) {
@@ -32,12 +32,12 @@ final class RecentRows<V> {
     }
 
     @Nullable
-    V get(long row) {
+    V get(K row) {
         return values.get(row);
     }
 
     @Nullable
-    V take(long row) {
+    V take(K row) {
         var value = values.remove(row);
         if (value != null) {
             bytes -= BYTES_OF_AN_ENTRY + size.applyAsInt(value);

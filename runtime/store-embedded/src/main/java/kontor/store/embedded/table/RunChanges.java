@@ -2,7 +2,6 @@ package kontor.store.embedded.table;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects what one write does to runs and their steps, so that a run that ends is written in one statement, with its steps. */
 final class RunChanges {
     private final WriterTables tables;
+    private final EncodedWrite encoded;
     private final Map<String, Change> changes = new LinkedHashMap<>(4);
 
     private static final class Change {
@@ -38,7 +38,8 @@ final class RunChanges {
         }
     }
 
-    RunChanges(WriterTables tables) {
+    RunChanges(WriterTables tables, EncodedWrite encoded) {
+        this.encoded = encoded;
         this.tables = tables;
     }
 
@@ -72,7 +73,7 @@ final class RunChanges {
     private void write(RunTable.Known known, Change change) throws SQLException {
         var recent = change.isNew ? new TreeMap<Integer, StepText>() : tables.stepRows.take(known.row());
         if (change.run != null && change.run.state().ended()) {
-            writeEnd(known, change, recent);
+            writeEnd(known, change, recent, encoded.packed(change.run.id()));
             return;
         }
         writeRun(known, change, null);
@@ -83,12 +84,15 @@ final class RunChanges {
     }
 
     /** Moves the steps of a run into its row, if they fit. The recent ones are null if the writer has forgotten them. */
-    private void writeEnd(RunTable.Known known, Change change, @Nullable NavigableMap<Integer, StepText> recent)
+    private void writeEnd(
+            RunTable.Known known,
+            Change change,
+            @Nullable NavigableMap<Integer, StepText> recent,
+            EncodedWrite.@Nullable PackedRun prepared)
             throws SQLException {
         boolean mayHaveRows = recent == null || !recent.isEmpty();
         var earlier = recent == null ? readSteps(known) : recent;
-        var packed =
-                earlier == null ? null : pack(known, change.addStepsTo(earlier).values());
+        var packed = earlier == null ? null : pack(known, change.addStepsTo(earlier), prepared);
         writeRun(known, change, packed);
         if (packed == null) {
             RunSteps.putRows(tables.db, known.row(), change.steps);
@@ -113,11 +117,11 @@ final class RunChanges {
     }
 
     /** Returns null if the run has no steps, or too many bytes. */
-    private byte @Nullable [] pack(RunTable.Known known, Collection<StepText> steps) throws SQLException {
-        int size = RunSteps.size(steps);
-        return size == 0 || size > PackedColumns.MAX_BYTES
-                ? null
-                : RunSteps.pack(tables, steps, known.message(), known.longEvents());
+    private byte @Nullable [] pack(
+            RunTable.Known known, NavigableMap<Integer, StepText> steps, EncodedWrite.@Nullable PackedRun prepared)
+            throws SQLException {
+        int size = RunSteps.size(steps.values());
+        return size == 0 || size > PackedColumns.MAX_BYTES ? null : RunSteps.pack(tables, steps, known, prepared);
     }
 
     // The answer to a command often repeats it.

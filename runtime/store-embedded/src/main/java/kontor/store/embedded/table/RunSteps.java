@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
@@ -105,19 +106,59 @@ public final class RunSteps {
         db.update("DELETE FROM k_step WHERE run = ?", run);
     }
 
-    /** Returns the value of the column {@code steps}, for a run of the message at that position. */
-    static byte[] pack(WriterTables tables, Collection<StepText> steps, long message, List<Long> events)
+    /** Returns the value of the column {@code steps}. It uses the bytes that were {@code prepared} if they were made of the same values. */
+    static byte[] pack(
+            WriterTables tables,
+            NavigableMap<Integer, StepText> steps,
+            RunTable.Known run,
+            EncodedWrite.@Nullable PackedRun prepared)
             throws SQLException {
-        var plain = new Packer(size(steps));
-        steps.forEach(step -> step.write(plain));
-        var bytes = plain.bytes();
-        var base = bytes.length < Deflation.WORTHWHILE_BYTES
-                ? Deflation.NO_BASE
-                : base(tables.messages.data(message), events, tables.entities::change);
-        var deflated = tables.deflation.deflate(bytes, base);
+        var events = run.longEvents();
+        var deflated = prepared != null && prepared.contents().equals(recentContents(tables, steps, run))
+                ? prepared.deflated()
+                : deflate(
+                        tables.deflation,
+                        steps.values(),
+                        () -> base(tables.messages.data(run.message()), events, tables.entities::change));
         var out = new Packer(deflated.length + 32).number(events.size());
         events.forEach(out::number);
         return out.rest(deflated).bytes();
+    }
+
+    /** Returns null if the writer has forgotten one of the values. */
+    private static RecentRuns.@Nullable Contents recentContents(
+            WriterTables tables, NavigableMap<Integer, StepText> steps, RunTable.Known run) {
+        var changes = new ArrayList<String>();
+        for (long event : run.longEvents()) {
+            var change = tables.entities.recentChange(event);
+            if (change == null) {
+                return null;
+            }
+            changes.add(change);
+        }
+        var message = tables.messages.recentData(run.message());
+        return message == null ? null : new RecentRuns.Contents(message, changes, steps);
+    }
+
+    static byte[] deflate(Deflation deflation, RecentRuns.Contents contents) {
+        return RunSteps.<RuntimeException>deflate(
+                deflation,
+                contents.steps().values(),
+                () -> base(Stream.concat(Stream.of(contents.message()), contents.changes().stream())
+                        .map(text -> PackedColumns.utf8(text, Deflation.NO_BASE))
+                        .toList()));
+    }
+
+    private interface Base<X extends Exception> {
+        byte[] get() throws X;
+    }
+
+    private static <X extends Exception> byte[] deflate(Deflation deflation, Collection<StepText> steps, Base<X> base)
+            throws X {
+        var plain = new Packer(size(steps));
+        steps.forEach(step -> step.write(plain));
+        var bytes = plain.bytes();
+        return deflation.deflate(bytes, bytes.length < Deflation.WORTHWHILE_BYTES ? Deflation.NO_BASE : base.get());
     }
 
     private static Unpacker unpack(SqlConnection db, byte[] stored, byte[] data) throws SQLException {
@@ -143,7 +184,11 @@ public final class RunSteps {
                 values.add(PackedColumns.utf8(change, Deflation.NO_BASE));
             }
         }
-        var base = new ByteArrayOutputStream(data.length);
+        return base(values);
+    }
+
+    private static byte[] base(List<byte[]> values) {
+        var base = new ByteArrayOutputStream(values.getFirst().length);
         values.forEach(value -> base.write(value, 0, Math.min(value.length, BASE_BYTES_OF_A_VALUE)));
         return base.toByteArray();
     }

@@ -25,7 +25,7 @@ public final class RunTable {
     /** The runs of a second or two. More entries would only survive the young generation. */
     private static final int MAX_CACHED = 8_192;
 
-    private static final int MAX_LONG_EVENTS = 4;
+    static final int MAX_LONG_EVENTS = 4;
 
     private final SqlConnection db;
     private final Map<String, Known> recent = new LRUMap<>(MAX_CACHED, 1024) {

@@ -39,7 +39,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
         this.db = tables.db;
         this.nouns = nouns;
         this.shard = shard;
-        this.runs = new RunChanges(tables);
+        this.runs = new RunChanges(tables, encoded);
     }
 
     /** Applies a write to the rows of its shard. */
@@ -127,8 +127,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     @Override
     public void putEntity(Stored stored, boolean overwritten) throws SQLException {
         var table = nouns.get(stored.noun());
-        var event = tables.entities.apply(
-                table, stored, encoded.value(stored.event().change()), overwritten, tables.vectors);
+        var event = tables.entities.apply(table, stored, encoded, overwritten, tables.vectors);
         if (event.isLong()) {
             tables.runs.hasWritten(stored.event().key().run(), event.number());
         }
@@ -142,16 +141,14 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
         if (!caused.pending() && lastEvent != null && lastEvent.holds(caused.message())) {
             tables.messages.appendDerived(caused.message(), lastEvent.number());
         } else {
-            tables.messages.appendCaused(
-                    caused.message(), encoded.value(caused.message().data()), caused.pending());
+            tables.messages.appendCaused(caused.message(), encoded, caused.pending());
         }
         tables.lag.touch(caused.message().id());
     }
 
     @Override
     public void addMessage(Message message, List<RunRecord> runs) throws SQLException {
-        long position = tables.messages.append(
-                message, encoded.value(message.data()), shard, false, tables.runs.nextRow(), runs.size());
+        long position = tables.messages.append(message, encoded, shard, false, tables.runs.nextRow(), runs.size());
         tables.lag.touch(message.id());
         insert(runs, position, message);
     }

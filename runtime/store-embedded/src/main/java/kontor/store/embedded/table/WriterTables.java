@@ -21,7 +21,7 @@ public final class WriterTables {
     final Deflation deflation = new Deflation();
 
     /** All steps of open runs that have begun lately, by their indexes. They are also in {@code k_step}. */
-    final RecentRows<NavigableMap<Integer, StepText>> stepRows =
+    final RecentRows<Long, NavigableMap<Integer, StepText>> stepRows =
             new RecentRows<>(steps -> RunSteps.size(steps.values()));
 
     public final TableLag lag;
