@@ -316,8 +316,11 @@ public final class KontorNode implements AutoCloseable {
         pause.close();
         try {
             // A node that has lost its cluster cannot finish anything.
-            if (!lost().toCompletableFuture().isDone() && !pekko.awaitQuiet(config.shutdown())) {
-                LOG.info("some runs are still executing; they continue after the next start");
+            if (!lost().toCompletableFuture().isDone()) {
+                pekko.handOver();
+                if (!pekko.awaitQuiet(config.shutdown())) {
+                    LOG.info("some runs are still executing; they continue after the next start");
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

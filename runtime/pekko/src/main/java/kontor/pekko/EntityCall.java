@@ -102,9 +102,14 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
 
     @Override
     public CompletionStage<EntityAnswer> ask(EntityRequest step) {
-        return node.settings().clustered()
-                ? node.traffic().send(node.homes().of(node.shardOf(step.id())), () -> askRegion(step))
-                : askRegion(step);
+        if (!node.settings().clustered()) {
+            return askRegion(step);
+        }
+        int shard = node.shardOf(step.id());
+        return node.traffic().send(shard, node.homes().of(shard), () -> {
+            var peer = node.peers().of(shard);
+            return peer == null ? askRegion(step) : node.peers().step(peer, step);
+        });
     }
 
     private CompletionStage<EntityAnswer> askRegion(EntityRequest step) {

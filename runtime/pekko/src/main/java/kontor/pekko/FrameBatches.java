@@ -6,7 +6,6 @@ import java.util.function.ToLongFunction;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.WriteSizes;
-import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 
 /** Splits traffic for another shard into batches that each fit a network frame, preserving the order. */
@@ -25,33 +24,8 @@ final class FrameBatches {
         return split(messages, WriteSizes::message);
     }
 
-    static List<List<Routed.Bundle.Part>> ofParts(List<Routed.Bundle.Part> parts) {
-        return split(
-                parts,
-                part -> part.messages().stream()
-                        .mapToLong(message -> OVERHEAD + WriteSizes.message(message))
-                        .sum());
-    }
-
-    static List<List<Bundles.Answer>> ofAnswers(List<Bundles.Answer> answers) {
-        return split(
-                answers,
-                answer -> answer.results() == null
-                        ? 0
-                        : answer.results().stream()
-                                .mapToLong(FrameBatches::size)
-                                .sum());
-    }
-
-    private static long size(Result result) {
-        long size = OVERHEAD + WriteSizes.message(result.message());
-        if (result instanceof Result.Taken taken) {
-            size += WriteSizes.outcome(taken.answer());
-            for (var run : taken.runs()) {
-                size += OVERHEAD + WriteSizes.outcome(run.error());
-            }
-        }
-        return size;
+    static List<List<byte[]>> ofEncoded(List<byte[]> messages) {
+        return split(messages, message -> message.length);
     }
 
     private static <T> List<List<T>> split(List<T> items, ToLongFunction<T> size) {

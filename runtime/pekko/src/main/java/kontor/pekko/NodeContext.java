@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param localShards the shard actors that are up on this node
  * @param homes the nodes on which the shards were last seen
  * @param traffic the steps in flight to other nodes
- * @param bundles sends submissions to other nodes together
+ * @param peers sends requests to the shards of other nodes
  * @param takeover holds runs back while the shards of a dead node start
  * @param guard calls the functions of rules for the shards
  * @param pause the pause of the node
@@ -51,7 +51,7 @@ record NodeContext(
         LocalShards localShards,
         Homes homes,
         RemoteTraffic traffic,
-        Bundles bundles,
+        Peers peers,
         Takeover takeover,
         Guard guard,
         NodePause pause) {

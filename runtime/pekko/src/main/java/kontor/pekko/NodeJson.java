@@ -29,7 +29,8 @@ final class NodeJson {
     private NodeJson() {}
 
     static JsonMapper mapper(ExtendedActorSystem system) {
-        var mapper = Wire.newMapper(EntityCommand.class, EntityAnswer.class, Result.class, ShardCommand.class);
+        var mapper = Wire.newMapper(
+                EntityCommand.class, EntityAnswer.class, Result.class, ShardCommand.class, PeerMessage.class);
         // Java nulls are omitted, because JSON's null is a value.
         mapper.setSerializationInclusion(JsonInclude.Include.NON_NULL);
         mapper.registerSubtypes(
@@ -57,7 +58,14 @@ final class NodeJson {
                 new NamedType(ShardCommand.Caused.class, "caused"),
                 new NamedType(ShardCommand.Matched.class, "matched"),
                 new NamedType(ShardCommand.TickNow.class, "tick-now"),
-                new NamedType(ShardCommand.Pause.class, "pause"));
+                new NamedType(ShardCommand.Pause.class, "pause"),
+                new NamedType(PeerMessage.Submit.class, "submit"),
+                new NamedType(PeerMessage.Submitted.class, "submitted"),
+                new NamedType(PeerMessage.Step.class, "step"),
+                new NamedType(PeerMessage.Stepped.class, "stepped"),
+                new NamedType(PeerMessage.Command.class, "command"),
+                new NamedType(PeerMessage.Started.class, "started"),
+                new NamedType(PeerMessage.Report.class, "report"));
         mapper.registerModule(references(system));
         return mapper;
     }

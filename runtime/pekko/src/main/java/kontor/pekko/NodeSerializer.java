@@ -32,8 +32,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
     private static final Map<Class<?>, String> NAMES = Map.ofEntries(
             Map.entry(Routed.Command.class, "command"),
             Map.entry(Routed.Submit.class, "submit"),
-            Map.entry(Routed.Bundle.class, "bundle"),
-            Map.entry(Bundles.Answers.class, "answers"),
+            Map.entry(Bundle.class, "peer-messages"),
             Map.entry(Routed.Operate.class, "operate"),
             Map.entry(Routed.Watch.class, "watch"),
             Map.entry(Routed.Ping.class, "ping"),
@@ -102,6 +101,9 @@ final class NodeSerializer extends SerializerWithStringManifest {
         if (message instanceof Routed.Command(var _, var command) && !REMOTE_COMMANDS.contains(command.getClass())) {
             throw new IllegalArgumentException(command.getClass().getName() + " is not for other nodes");
         }
+        if (message instanceof Bundle bundle) {
+            return bundle.bytes();
+        }
         try {
             return stamped(mapper.writeValueAsBytes(message));
         } catch (JsonProcessingException e) {
@@ -115,6 +117,9 @@ final class NodeSerializer extends SerializerWithStringManifest {
         if (type == null) {
             throw new NotSerializableException(
                     "another node sent a '" + manifest + "', which this version does not know");
+        }
+        if (type == Bundle.class) {
+            return Bundle.of(bytes);
         }
         var models = slot.model();
         if (models != null && deploymentOf(bytes) > models.get().deployment().number()) {

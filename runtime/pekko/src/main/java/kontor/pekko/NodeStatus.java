@@ -109,6 +109,11 @@ final class NodeStatus {
         meters.accepted(type);
     }
 
+    /** Returns the number of durable records so far. */
+    long records() {
+        return records.sum();
+    }
+
     /** Counts the events of a record that has become durable. */
     void record(List<ShardEvent> events) {
         records.increment();

@@ -53,10 +53,11 @@ public final class PekkoNode implements AutoCloseable {
     private final @Nullable RosterSeat seat;
     private final @Nullable ShardProbe probe;
     private final LocalGateway gateway;
+    private final NodeReporter reporter;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private volatile boolean closing;
 
-    private PekkoNode(Joining joining, NodeContext context) {
+    private PekkoNode(Joining joining, NodeContext context, NodeReports reports) {
         var member = joining.member();
         this.joining = joining;
         this.seat = member.seat();
@@ -65,6 +66,8 @@ public final class PekkoNode implements AutoCloseable {
         this.membership = member.membership();
         this.probe = context.settings().clustered() ? new ShardProbe(context, membership, KEY) : null;
         this.gateway = new LocalGateway(context, membership, probe, joining.clock());
+        this.reporter =
+                new NodeReporter(context, reports, () -> gateway.notWorking().isEmpty());
     }
 
     /**
@@ -171,8 +174,11 @@ public final class PekkoNode implements AutoCloseable {
         joining.join();
         var system = joining.member().system();
         install.accept(system);
+        var reports = new NodeReports();
         var node = new PekkoNode(
-                joining, shards(system, model, store, byName(connectors), joining.settings, meters, pause));
+                joining,
+                shards(system, model, store, byName(connectors), joining.settings, meters, pause, reports),
+                reports);
         node.watch();
         node.wake();
         return node;
@@ -204,7 +210,8 @@ public final class PekkoNode implements AutoCloseable {
             Map<String, Connector> connectors,
             NodeSettings settings,
             Meters meters,
-            NodePause pause) {
+            NodePause pause,
+            NodeReports reports) {
         var stamps = new LogicalClock();
         Futures.await(stamps.resume(store));
         // The region and the context refer to each other. No actor is created before the first message.
@@ -212,12 +219,22 @@ public final class PekkoNode implements AutoCloseable {
         var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))
                 .withMessageExtractor(new Routed.Extractor(settings))
                 .withStopMessage(new Routed.Stop());
-        var region = ClusterSharding.get(system).init(entity);
+        var region = ClusterSharding.get(system)
+                .init(
+                        settings.clustered()
+                                ? entity.withAllocationStrategy(
+                                        new GradualAllocation(system.classicSystem(), settings.shards(), reports))
+                                : entity);
         var all = new TreeMap<>(connectors);
         all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
         var localShards = new LocalShards();
         var homes = new Homes();
         var status = new NodeStatus(settings.shards(), meters);
+        var bundles = new Bundles(system, model);
+        var peers = new Peers(system, region, bundles, localShards, homes, reports, settings.patience());
+        if (settings.clustered()) {
+            bundles.listen(peers::receive);
+        }
         context.complete(new NodeContext(
                 system,
                 region,
@@ -234,7 +251,7 @@ public final class PekkoNode implements AutoCloseable {
                 localShards,
                 homes,
                 new RemoteTraffic(system),
-                new Bundles(system, region, localShards, homes),
+                peers,
                 new Takeover(
                         settings.shards(),
                         shard -> ShardProbe.ping(system, region, shard),
@@ -250,6 +267,7 @@ public final class PekkoNode implements AutoCloseable {
         PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
         if (context.settings().clustered()) {
             context.feed().poll(context);
+            context.homes().onStarted(context.traffic()::started);
             membership.onDead(dead -> {
                 context.takeover().begin();
                 context.traffic().giveUp(dead);
@@ -275,6 +293,7 @@ public final class PekkoNode implements AutoCloseable {
         }
         if (probe != null) {
             probe.probe();
+            reporter.report();
         }
     }
 
@@ -333,6 +352,11 @@ public final class PekkoNode implements AutoCloseable {
         }
         answers.values().removeIf(Futures::await);
         return List.copyOf(answers.keySet());
+    }
+
+    /** Gives the shards to other nodes gradually if the cluster is busy, which takes up to 25 seconds. Call it before {@link #close}. */
+    public void handOver() throws InterruptedException {
+        reporter.handOver();
     }
 
     /** Waits until no rule body is executing. Returns false on a timeout. */

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pekko drops messages when its queue to another node is full. This class keeps the steps in flight well below that limit, counts
- * drops, and ends the wait for a node that has died.
+ * drops, and ends the wait for a node that has died or a shard that has moved.
  */
 final class RemoteTraffic {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteTraffic.class);
@@ -35,7 +35,10 @@ final class RemoteTraffic {
     /** The region sends to a dead node until it has heard of the death, too. */
     private static final Executor ONCE_THE_REGION_KNOWS = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
 
-    private record Step(@Nullable Address home, CompletableFuture<EntityAnswer> answer) {}
+    /** The steps that have waited in a region for a moving shard are answered in this time. */
+    private static final Executor AFTER_BUFFERED_STEPS = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
+    private record Step(int shard, @Nullable Address home, CompletableFuture<EntityAnswer> answer) {}
 
     private final Semaphore steps = new Semaphore(MAX_STEPS, true);
     private final Set<Step> inFlight = ConcurrentHashMap.newKeySet();
@@ -58,9 +61,10 @@ final class RemoteTraffic {
     }
 
     /** Sends a step to the shard that was last seen at {@code home}. Blocks a run's thread until the step may be sent. */
-    CompletionStage<EntityAnswer> send(@Nullable Address home, Supplier<CompletionStage<EntityAnswer>> request) {
+    CompletionStage<EntityAnswer> send(
+            int shard, @Nullable Address home, Supplier<CompletionStage<EntityAnswer>> request) {
         steps.acquireUninterruptibly();
-        var step = new Step(home, new CompletableFuture<>());
+        var step = new Step(shard, home, new CompletableFuture<>());
         inFlight.add(step);
         return step.answer().applyToEither(request.get(), answer -> answer).whenComplete((_, _) -> {
             inFlight.remove(step);
@@ -74,6 +78,16 @@ final class RemoteTraffic {
         ONCE_THE_REGION_KNOWS.execute(() -> inFlight.stream()
                 .filter(step -> step.home() == null || step.home().equals(dead))
                 .forEach(step -> step.answer().complete(unavailable)));
+    }
+
+    /** Ends the wait of the steps that were sent to a shard before it started, unless they are answered soon. */
+    void started(int shard) {
+        var earlier = inFlight.stream().filter(step -> step.shard() == shard).toList();
+        if (!earlier.isEmpty()) {
+            var unavailable = new EntityAnswer.Unavailable("shard " + shard + " has moved before it answered");
+            AFTER_BUFFERED_STEPS.execute(
+                    () -> earlier.forEach(step -> step.answer().complete(unavailable)));
+        }
     }
 
     long dropped() {

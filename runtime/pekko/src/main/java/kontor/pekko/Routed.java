@@ -54,7 +54,12 @@ public sealed interface Routed {
         }
     }
 
-    /** Submissions for several shards that are probably on the same node as {@code shard}. */
+    /**
+     * Submissions for several shards that are probably on the same node as {@code shard}.
+     *
+     * @deprecated No node sends it to one of this version, which has {@link Bundles} instead.
+     */
+    @Deprecated
     record Bundle(int shard, List<Part> parts, ActorRef<Object> replyTo) implements ForFront {
         /** A {@link Submit} whose answer carries its number. */
         public record Part(long number, int shard, List<Message> messages, Duration patience) {}

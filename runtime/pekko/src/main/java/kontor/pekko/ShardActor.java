@@ -107,6 +107,9 @@ final class ShardActor {
         driver.flush();
         node.localShards().up(localShard);
         MessageMatcher.shardStarted(node, node.status().up(shard));
+        if (settings.clustered()) {
+            node.peers().started(shard);
+        }
     }
 
     /** Creates a shard actor that writes under an epoch. The snapshot has everything that is due before the horizon. */
@@ -131,6 +134,7 @@ final class ShardActor {
         self.tell(new Routed.Command(shard, command));
     }
 
+    @SuppressWarnings("deprecation")
     private Behavior<Routed> receive(Routed message) {
         switch (message) {
             case Routed.Command routed -> handle(routed.command());
@@ -139,7 +143,6 @@ final class ShardActor {
                 submit(new ShardCommand.Submit(messages, wait.isPositive(), stamp, replyTo), wait);
             case Routed.SubmitFresh(var fresh, var wait, var answer) ->
                 submit(new ShardCommand.Submit(List.of(fresh), wait.isPositive(), null, answer, true), wait);
-            case Routed.Bundle bundle -> node.bundles().open(bundle);
             case Routed.Watch watch -> watch(watch);
             case Routed.Operate operate ->
                 handle(new ShardCommand.OperateRun(
@@ -155,7 +158,7 @@ final class ShardActor {
             case Ended _ -> {
                 return Behaviors.stopped();
             }
-            case Routed.ForEntity _, Routed.Inner _ -> {
+            case Routed.ForEntity _, Routed.Inner _, Routed.Bundle _ -> {
                 return Behaviors.unhandled();
             }
         }
@@ -358,8 +361,7 @@ final class ShardActor {
 
     // An envelope that overtakes another when the route changes, or reaches an actor that stops, is sent again.
     private void route(int to, ShardCommand command) {
-        var local = node.localShards().of(to);
-        (local.isDone() ? local.resultNow().actor() : node.region()).tell(new Routed.Command(to, command));
+        node.peers().tell(to, command);
     }
 
     private ShardQueries queries() {

@@ -87,6 +87,7 @@ final class ShardProbe {
     }
 
     private void stats() {
+        long began = System.nanoTime();
         AskPattern.<GetClusterShardingStats, ShardRegion.ClusterShardingStats>ask(
                         ClusterSharding.get(node.system()).shardState().narrow(),
                         replyTo -> new GetClusterShardingStats(key, TIMEOUT, replyTo),
@@ -99,7 +100,7 @@ final class ShardProbe {
                         counts.put(address, region.getStats().size());
                         region.getStats().keySet().forEach(shard -> homes.put(Integer.valueOf(shard), address));
                     });
-                    node.homes().set(homes);
+                    node.homes().counted(homes, began);
                     membership.setShardCounts(counts);
                 });
     }

@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,6 +40,10 @@ final class Submissions {
     private static final int PROBES = 6;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
+    /** The submissions that have waited in a region for a moving shard are answered in this time. */
+    private static final Executor AFTER_BUFFERED_SUBMISSIONS =
+            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
+
     private final NodeContext node;
     private final ShardClient shards;
     private final Duplicates duplicates;
@@ -47,8 +51,8 @@ final class Submissions {
     /** The submissions in flight, by message identity. */
     private final Map<String, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
 
-    /** For each unanswered attempt, the trigger that starts its retry. */
-    private final Set<CompletableFuture<Void>> retryTriggers = ConcurrentHashMap.newKeySet();
+    /** For each unanswered attempt, the trigger that starts its retry, and its shard. */
+    private final Map<CompletableFuture<Void>, Integer> retryTriggers = new ConcurrentHashMap<>();
 
     /** The shards that are being pinged until they are up. All retries for a shard share one probe. */
     private final Map<Integer, CompletableFuture<Void>> probes = new ConcurrentHashMap<>();
@@ -71,7 +75,21 @@ final class Submissions {
         this.duplicates = new Duplicates(node);
         if (node.settings().clustered()) {
             // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
-            membership.onRemoved(() -> List.copyOf(retryTriggers).forEach(trigger -> trigger.complete(null)));
+            membership.onRemoved(() -> List.copyOf(retryTriggers.keySet()).forEach(trigger -> trigger.complete(null)));
+            node.homes().onStarted(this::retryEarlierAttempts);
+        }
+    }
+
+    // Without this, an attempt that was dropped during a move would be retried only after the whole time that its
+    // caller waits for runs.
+    private void retryEarlierAttempts(int shard) {
+        var earlier = retryTriggers.entrySet().stream()
+                .filter(attempt -> attempt.getValue() == shard)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!earlier.isEmpty()) {
+            AFTER_BUFFERED_SUBMISSIONS.execute(() ->
+                    earlier.stream().filter(retryTriggers::containsKey).forEach(trigger -> trigger.complete(null)));
         }
     }
 
@@ -232,17 +250,14 @@ final class Submissions {
     // A retry travels alone, so that it does not wait for another shard. So do the parts of a batch, which must stay in
     // order.
     private CompletionStage<List<Result>> firstAttempt(Submission submission) {
-        if (submission.stamp() == null
-                && !node.status().isUp(submission.shard())
-                && Membership.allHave(node.system(), Bundles.ROLE)) {
-            var wait = submission.waitLeft();
-            var answer =
-                    node.bundles().submit(submission.shard(), submission.messages(), wait, wait.plus(ATTEMPT_TIMEOUT));
-            if (answer != null) {
-                return answer.thenCompose(effect -> results(effect, submission.messages()));
-            }
+        var peer = submission.stamp() == null ? node.peers().of(submission.shard()) : null;
+        if (peer == null) {
+            return attempt(submission, ATTEMPT_TIMEOUT);
         }
-        return attempt(submission, ATTEMPT_TIMEOUT);
+        var wait = submission.waitLeft();
+        return node.peers()
+                .submit(peer, submission.shard(), submission.messages(), wait, wait.plus(ATTEMPT_TIMEOUT))
+                .thenCompose(effect -> results(effect, submission.messages()));
     }
 
     // An attempt stays open while it is retried: its shard may be healthy, and only that shard knows the secrets in an
@@ -250,7 +265,7 @@ final class Submissions {
     private CompletionStage<List<Result>> withRetry(
             Submission submission, Function<Submission, CompletionStage<List<Result>>> attempt) {
         var trigger = new CompletableFuture<Void>();
-        retryTriggers.add(trigger);
+        retryTriggers.put(trigger, submission.shard());
         var next = trigger.thenCompose(_ -> retryWhenUp(submission));
         return attempt.apply(submission)
                 .exceptionallyCompose(failure -> {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,6 +66,45 @@ class ClusterTest {
             assertThat(cluster.store().fenced())
                     .as("writes of who has a shard for the second time, and has not claimed it again")
                     .isZero();
+        }
+    }
+
+    @Test
+    void callersThatWaitForTheirRunsAreAnsweredWhileANodeJoinsAndLeavesUnderLoad() throws InterruptedException {
+        try (var cluster = new LocalCluster()) {
+            int port = FreePorts.one();
+            var first = cluster.start(port, port);
+            LocalCluster.awaitReady(first);
+            var sent = new AtomicInteger();
+            var over = new AtomicBoolean();
+            var callers = CUPS.stream()
+                    .map(cup -> CompletableFuture.runAsync(
+                            () -> {
+                                while (!over.get()) {
+                                    var message =
+                                            FaultyNode.message("filled", "m" + sent.incrementAndGet(), cup, cup, 0);
+                                    // An attempt that is lost in a move and not retried would wait for this long.
+                                    assertThat(first.gateway().submit(List.of(message), Duration.ofHours(1)))
+                                            .succeedsWithin(FaultyNode.TIMEOUT)
+                                            .matches(answers ->
+                                                    answers.getFirst().done());
+                                }
+                            },
+                            Thread::startVirtualThread))
+                    .toList();
+
+            var second = cluster.start(FreePorts.one(), port);
+            FaultyNode.await("an even share", () -> shards(second) == LocalCluster.SHARDS / 2);
+            second.handOver();
+            assertThat(shards(second)).as("it has left no shard for the stop").isZero();
+            second.close();
+            over.set(true);
+            callers.forEach(CompletableFuture::join);
+
+            FaultyNode.await(
+                    "every run ended", () -> cluster.openRuns() == 0 && cluster.sum(CUPS, Cup::echoes) >= sent.get());
+            assertThat(cluster.sum(CUPS, Cup::fills)).isEqualTo(sent.get());
+            assertThat(cluster.sum(CUPS, Cup::echoes)).isEqualTo(sent.get());
         }
     }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.ToLongFunction;
 import kontor.kernel.message.Message;
@@ -66,6 +67,26 @@ final class LocalCluster implements AutoCloseable {
                 system -> StoreExtension.get(system).install(port0, PekkoNode.CLOCK));
         nodes.add(node);
         return node;
+    }
+
+    /** A member of this version that hosts no shards. */
+    static Joining member(int port, int seed) {
+        var patience = FaultyNode.TIMEOUT;
+        var joining = new Joining(
+                null,
+                new NodeSettings(SHARDS, 100, 100, 4, patience, patience, patience, true),
+                new ClusterSettings(
+                        "127.0.0.1",
+                        port,
+                        "127.0.0.1",
+                        List.of("127.0.0.1:" + seed),
+                        null,
+                        "1.0.0",
+                        "memory",
+                        patience),
+                Map.of());
+        joining.join();
+        return joining;
     }
 
     /** A member without roles, which hosts no shards. */

@@ -42,6 +42,7 @@ import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +52,9 @@ import org.junit.jupiter.api.Test;
 /** Values of every type that crosses the network are made by reflection, so that a new one cannot be forgotten. */
 class NodeSerializerTest {
     /** The types that a node sends only to itself. A new type must be listed here or made serializable. */
+    @SuppressWarnings("deprecation")
     private static final Set<Class<?>> HOME = Set.of(
+            Routed.Bundle.class,
             Routed.Idle.class,
             Routed.InsideStep.class,
             Routed.Decided.class,
@@ -234,7 +237,6 @@ class NodeSerializerTest {
         all.addAll(List.of(
                 Effect.Submitted.class,
                 Effect.Operated.class,
-                Bundles.Answers.class,
                 EntityState.class,
                 Allowance.class,
                 FlowFigures.class,
@@ -262,6 +264,31 @@ class NodeSerializerTest {
             }
         }
         assertThat(seen).isGreaterThan(60);
+    }
+
+    @Test
+    void everyPeerMessageSurvivesARoundTripInABundle() throws Exception {
+        var mapper = NodeJson.mapper((ExtendedActorSystem) system.classicSystem());
+        var sent = Stream.of(false, true)
+                .flatMap(nulls -> values(PeerMessage.class, nulls).stream())
+                .toList();
+        var encoded = new ArrayList<byte[]>();
+        for (var message : sent) {
+            encoded.add(mapper.writeValueAsBytes(message));
+        }
+        var bundle = new Bundle(new org.apache.pekko.actor.Address("pekko", "kontor", "[::1]", 25520), 7, encoded);
+
+        var back = (Bundle) serializer.fromBinary(serializer.toBinary(bundle), serializer.manifest(bundle));
+
+        assertThat(SerializationExtension.get(system).findSerializerFor(bundle)).isInstanceOf(NodeSerializer.class);
+        assertThat(back.sender()).isEqualTo(bundle.sender());
+        assertThat(back.deployment()).isEqualTo(7);
+        assertThat(back.messages()).hasSameSizeAs(sent).hasSizeGreaterThan(20);
+        for (int i = 0; i < sent.size(); i++) {
+            var read = mapper.readValue(back.messages().get(i), PeerMessage.class);
+            assertThat(read).hasSameClassAs(sent.get(i));
+            assertThat(mapper.writeValueAsBytes(read)).isEqualTo(encoded.get(i));
+        }
     }
 
     @Test

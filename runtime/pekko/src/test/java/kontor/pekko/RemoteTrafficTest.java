@@ -3,6 +3,7 @@ package kontor.pekko;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -26,7 +27,7 @@ class RemoteTrafficTest {
     }
 
     private CompletableFuture<EntityAnswer> send(Address home, CompletableFuture<EntityAnswer> answer) {
-        return traffic.send(home, () -> answer).toCompletableFuture();
+        return traffic.send(0, home, () -> answer).toCompletableFuture();
     }
 
     @Test
@@ -41,6 +42,18 @@ class RemoteTrafficTest {
                 .asString()
                 .contains("dead:1");
         assertThat(toTheLiving).isNotDone();
+    }
+
+    @Test
+    void onlyStepsThatWereSentToAShardBeforeItStartedAreGivenUp() {
+        var earlier = send(ALIVE, new CompletableFuture<>());
+        var toAnotherShard = traffic.send(1, ALIVE, CompletableFuture::new).toCompletableFuture();
+
+        traffic.started(0);
+        var later = send(ALIVE, new CompletableFuture<>());
+
+        assertThat(earlier.join()).isInstanceOf(EntityAnswer.Unavailable.class);
+        assertThat(List.of(toAnotherShard, later)).noneMatch(CompletableFuture::isDone);
     }
 
     @Test

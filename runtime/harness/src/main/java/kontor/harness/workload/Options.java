@@ -140,6 +140,13 @@ public final class Options {
     Double due;
 
     @Option(
+            names = "--pause",
+            paramLabel = "S",
+            description =
+                    "For rolling, the seconds from a node being ready until the next one is stopped; 30 by default.")
+    double pause = 30;
+
+    @Option(
             names = "--over",
             split = ",",
             paramLabel = "CURVE",
@@ -246,6 +253,7 @@ public final class Options {
                         unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
                         unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
                         unless(warmUp() >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
+                        unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
                         unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
                         unless(

@@ -101,10 +101,10 @@ final class Rolling {
                 node.stop();
                 session.report.progress("starting it");
                 node.restart();
+                session.report.progress("it is ready");
                 balancer.use(cluster.addresses());
+                Time.pause(Time.seconds(session.options.pause));
             }
-            session.report.progress("all nodes are restarted");
-            Time.pause(session.options.round().multipliedBy(2));
         }
     }
 

@@ -1,0 +1,49 @@
+package kontor.pekko;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.cluster.Member;
+
+/** The states that the nodes of the cluster have reported lately, including this one. */
+final class NodeReports {
+    private static final Duration VALIDITY = Duration.ofSeconds(5);
+
+    private final Map<Address, Received> reports = new ConcurrentHashMap<>();
+
+    /** Whether a node wants shards. */
+    enum Phase {
+        /** It is starting or in trouble. It keeps its shards, and gets more only if no node is ready. */
+        UNREADY,
+        READY,
+        /** It is about to stop, and gives its shards away. */
+        LEAVING
+    }
+
+    private record Received(PeerMessage.Report report, long nanos) {
+        boolean isValid() {
+            return System.nanoTime() - nanos < VALIDITY.toNanos();
+        }
+    }
+
+    void put(Address node, PeerMessage.Report report) {
+        reports.values().removeIf(received -> !received.isValid());
+        reports.put(node, new Received(report, System.nanoTime()));
+    }
+
+    /** Returns a member's phase. A node of an earlier version reports nothing, and counts as ready. */
+    Phase phaseOf(Member member) {
+        var received = reports.get(member.address());
+        if (received != null && received.isValid()) {
+            return received.report().phase();
+        }
+        return member.hasRole(Bundles.ROLE) ? Phase.UNREADY : Phase.READY;
+    }
+
+    /** Whether any node is busy. */
+    boolean isAnyBusy() {
+        return reports.values().stream()
+                .anyMatch(received -> received.isValid() && received.report().busy());
+    }
+}

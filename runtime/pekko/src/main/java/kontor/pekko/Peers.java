@@ -1,0 +1,189 @@
+package kontor.pekko;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import kontor.kernel.message.Message;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import kontor.kernel.shard.Effect;
+import kontor.kernel.shard.ShardCommand;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The frequent requests to the shards of other nodes, and their answers. They go in {@link Bundles} to the node on which the shard was last
+ * seen. That node passes them to its region if the shard has moved on, so a wrong guess only costs a further hop.
+ */
+final class Peers {
+    /** The sender of a request gives up on its answer long before this. */
+    private static final Duration OVERTIME = ShardClient.TIMEOUT;
+
+    private final ActorSystem<?> system;
+    private final ActorRef<Routed> region;
+    private final Bundles bundles;
+    private final LocalShards localShards;
+    private final Homes homes;
+    private final NodeReports reports;
+    private final Duration stepPatience;
+    private final Map<Long, CompletableFuture<PeerMessage>> unanswered = new ConcurrentHashMap<>();
+
+    // A restarted node must not take an answer to its predecessor for one of its own.
+    private final AtomicLong numbers =
+            new AtomicLong(ThreadLocalRandom.current().nextLong());
+
+    Peers(
+            ActorSystem<?> system,
+            ActorRef<Routed> region,
+            Bundles bundles,
+            LocalShards localShards,
+            Homes homes,
+            NodeReports reports,
+            Duration stepPatience) {
+        this.system = system;
+        this.region = region;
+        this.bundles = bundles;
+        this.localShards = localShards;
+        this.homes = homes;
+        this.reports = reports;
+        this.stepPatience = stepPatience;
+    }
+
+    // --- sending
+
+    /** Returns the other node that has a shard, or null if a request must go through the region. */
+    @Nullable
+    Address of(int shard) {
+        var home = homes.of(shard);
+        return home != null && !localShards.of(shard).isDone() && bundles.reaches(home) ? home : null;
+    }
+
+    /** Submits like {@link ShardClient#ask}. */
+    CompletionStage<Effect> submit(Address peer, int shard, List<Message> messages, Duration wait, Duration timeout) {
+        return ask(peer, number -> new PeerMessage.Submit(number, shard, messages, wait), timeout)
+                .handle((answer, _) -> {
+                    if (answer instanceof PeerMessage.Submitted(long _, var results, var refused)
+                            && (results != null || refused != null)) {
+                        return results == null
+                                ? new Effect.Operated(this, null, refused)
+                                : new Effect.Submitted(this, results);
+                    }
+                    throw new ShardClient.OutcomeUnknown();
+                });
+    }
+
+    /** Sends a step to its entity. Fails with a {@link TimeoutException} without an answer. */
+    CompletionStage<EntityAnswer> step(Address peer, EntityRequest request) {
+        return ask(peer, number -> new PeerMessage.Step(number, request), stepPatience)
+                .thenApply(answer -> ((PeerMessage.Stepped) answer).answer());
+    }
+
+    /** Sends a command to a shard, wherever it is. */
+    void tell(int shard, ShardCommand command) {
+        var peer = of(shard);
+        if (peer == null) {
+            routeTo(shard).tell(new Routed.Command(shard, command));
+        } else {
+            bundles.send(peer, new PeerMessage.Command(shard, command));
+        }
+    }
+
+    /** Tells all nodes that a shard has started on this one. */
+    void started(int shard) {
+        homes.started(shard, bundles.self());
+        bundles.broadcast(new PeerMessage.Started(shard));
+    }
+
+    /** Tells all nodes the state of this one. */
+    void report(PeerMessage.Report report) {
+        reports.put(bundles.self(), report);
+        bundles.broadcast(report);
+    }
+
+    private CompletionStage<PeerMessage> ask(Address peer, LongFunction<PeerMessage> request, Duration timeout) {
+        long number = numbers.incrementAndGet();
+        long began = System.nanoTime();
+        var answer = new CompletableFuture<PeerMessage>();
+        unanswered.put(number, answer);
+        var timer = system.scheduler()
+                .scheduleOnce(
+                        timeout,
+                        () -> answer.completeExceptionally(new TimeoutException(
+                                "the node " + peer.hostPort() + " did not answer within " + timeout)),
+                        system.executionContext());
+        bundles.send(peer, request.apply(number));
+        return answer.whenComplete((_, _) -> {
+            timer.cancel();
+            unanswered.remove(number);
+            bundles.interval().answeredAfter(System.nanoTime() - began);
+        });
+    }
+
+    private ActorRef<Routed> routeTo(int shard) {
+        var local = localShards.of(shard).getNow(null);
+        return local == null ? region : local.actor();
+    }
+
+    // --- receiving
+
+    void receive(Address sender, PeerMessage message) {
+        switch (message) {
+            case PeerMessage.Submit(var number, var shard, var messages, var patience) ->
+                answer(
+                        sender,
+                        AskPattern.<Routed, Object>ask(
+                                        routeTo(shard),
+                                        replyTo -> new Routed.Submit(shard, messages, patience, replyTo),
+                                        patience.plus(OVERTIME),
+                                        system.scheduler())
+                                .thenApply(reply -> submitted(number, reply)));
+            case PeerMessage.Step(var number, var request) ->
+                answer(
+                        sender,
+                        AskPattern.<Routed, EntityAnswer>ask(
+                                        region,
+                                        replyTo -> new Routed.Step(request, replyTo),
+                                        stepPatience.plus(OVERTIME),
+                                        system.scheduler())
+                                .thenApply(reply -> new PeerMessage.Stepped(number, reply)));
+            case PeerMessage.Submitted answer -> complete(answer.number(), answer);
+            case PeerMessage.Stepped answer -> complete(answer.number(), answer);
+            case PeerMessage.Command(var shard, var command) -> routeTo(shard).tell(new Routed.Command(shard, command));
+            case PeerMessage.Started(var shard) -> homes.started(shard, sender);
+            case PeerMessage.Report report -> reports.put(sender, report);
+        }
+    }
+
+    private void answer(Address sender, CompletionStage<PeerMessage> answer) {
+        long began = System.nanoTime();
+        var _ = answer.thenAccept(message -> {
+            bundles.interval().answeredAfter(System.nanoTime() - began);
+            bundles.send(sender, message);
+        });
+    }
+
+    private static PeerMessage submitted(long number, Object reply) {
+        return switch (reply) {
+            case Effect.Submitted submitted -> new PeerMessage.Submitted(number, submitted.results(), null);
+            case Effect.Operated refusal -> new PeerMessage.Submitted(number, null, refusal.refused());
+            default -> new PeerMessage.Submitted(number, null, null);
+        };
+    }
+
+    private void complete(long number, PeerMessage answer) {
+        var waiting = unanswered.get(number);
+        if (waiting != null) {
+            waiting.complete(answer);
+        }
+    }
+}

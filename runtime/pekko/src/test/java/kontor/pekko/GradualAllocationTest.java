@@ -1,0 +1,130 @@
+package kontor.pekko;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import kontor.pekko.NodeReports.Phase;
+import kontor.testkit.FreePorts;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.MemberStatus;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import scala.collection.immutable.IndexedSeq;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
+
+/** The coordinator's decisions for two real members, of which the older has all 128 shards. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class GradualAllocationTest {
+    private static final int SHARDS = 128;
+
+    private final int seed = FreePorts.one();
+    private final Joining older = LocalCluster.member(seed, seed);
+    private final Joining newer = LocalCluster.member(FreePorts.one(), seed);
+    private final NodeReports reports = new NodeReports();
+    private final GradualAllocation allocation = new GradualAllocation(system(older), SHARDS, reports);
+
+    private static ActorSystem system(Joining node) {
+        return node.member().system().classicSystem();
+    }
+
+    private static Address address(Joining node) {
+        return Cluster.get(system(node)).selfAddress();
+    }
+
+    private ActorRef region(Joining node) {
+        return ((ExtendedActorSystem) system(older)).provider().resolveActorRef(address(node) + "/system");
+    }
+
+    @BeforeAll
+    void start() {
+        allocation.start(system(older));
+        FaultyNode.await(
+                "two members that are up",
+                () -> Cluster.get(system(older))
+                                .state()
+                                .members()
+                                .count(member -> member.status().equals(MemberStatus.up()))
+                        == 2);
+    }
+
+    @AfterAll
+    void stop() {
+        newer.close();
+        older.close();
+    }
+
+    private void report(Phase ofOlder, Phase ofNewer, boolean busy) {
+        reports.put(address(older), new PeerMessage.Report(ofOlder, busy));
+        reports.put(address(newer), new PeerMessage.Report(ofNewer, false));
+    }
+
+    private scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> regions() {
+        var all = IntStream.range(0, SHARDS).mapToObj(Integer::toString).toList();
+        return scala.collection.immutable.Map.from(CollectionConverters.asScala(Map.of(
+                region(older), CollectionConverters.asScala(all).toIndexedSeq(),
+                region(newer), CollectionConverters.asScala(List.<String>of()).toIndexedSeq())));
+    }
+
+    private static <T> T got(Future<T> future) {
+        return FutureConverters.asJava(future).toCompletableFuture().join();
+    }
+
+    private Set<String> moves(String... moving) {
+        return CollectionConverters.asJava(got(allocation.rebalance(
+                regions(), CollectionConverters.asScala(List.of(moving)).toSet())));
+    }
+
+    private ActorRef nextHome() {
+        return got(allocation.allocateShard(region(older), "0", regions()));
+    }
+
+    @Test
+    void aNodeThatIsNotReadyGetsNoShardsUnlessNoNodeIsReady() {
+        report(Phase.READY, Phase.UNREADY, false);
+        assertThat(moves()).isEmpty();
+        assertThat(nextHome()).isEqualTo(region(older));
+
+        report(Phase.UNREADY, Phase.UNREADY, false);
+        assertThat(nextHome()).isEqualTo(region(newer));
+    }
+
+    @Test
+    void aJoiningNodeGetsOneShardAtATimeOnlyWhileTheClusterIsBusy() {
+        report(Phase.READY, Phase.READY, true);
+        assertThat(moves()).hasSize(1);
+        assertThat(nextHome()).isEqualTo(region(newer));
+
+        report(Phase.READY, Phase.READY, false);
+        assertThat(moves()).hasSize(24);
+    }
+
+    @Test
+    void aLeavingNodeGivesItsShardsAwayInTwentyStepsAndGetsNoneBack() {
+        report(Phase.LEAVING, Phase.READY, true);
+        assertThat(moves()).hasSize(7);
+        assertThat(moves("0", "1")).hasSize(5).doesNotContain("0", "1");
+
+        report(Phase.READY, Phase.LEAVING, true);
+        assertThat(nextHome()).isEqualTo(region(older));
+    }
+
+    @Test
+    void aLeavingNodeKeepsItsShardsWhileNoOtherIsReady() {
+        report(Phase.LEAVING, Phase.UNREADY, true);
+
+        assertThat(moves()).isEmpty();
+    }
+}
