@@ -4,19 +4,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.AddressFromURIString;
 
 /**
  * Several {@link PeerMessage}s in one frame. Each is JSON by itself, so that one that cannot be read is lost alone.
  *
- * @param sender the sending node
+ * @param sender the serialized actor at which the sending node receives bundles
  * @param deployment the number of the sender's deployment, which the receiver must have reached before it reads the messages
  * @param messages the messages, in the order in which they were sent
  */
-record Bundle(Address sender, long deployment, List<byte[]> messages) {
+record Bundle(String sender, long deployment, List<byte[]> messages) {
     byte[] bytes() {
-        var parts = new ArrayList<>(List.of(sender.toString().getBytes(StandardCharsets.UTF_8)));
+        var parts = new ArrayList<>(List.of(sender.getBytes(StandardCharsets.UTF_8)));
         parts.addAll(messages);
         var out = ByteBuffer.allocate(Long.BYTES
                 + parts.stream().mapToInt(part -> Integer.BYTES + part.length).sum());
@@ -28,7 +26,7 @@ record Bundle(Address sender, long deployment, List<byte[]> messages) {
     static Bundle of(byte[] bytes) {
         var in = ByteBuffer.wrap(bytes);
         long deployment = in.getLong();
-        var sender = AddressFromURIString.parse(new String(part(in), StandardCharsets.UTF_8));
+        var sender = new String(part(in), StandardCharsets.UTF_8);
         var messages = new ArrayList<byte[]>();
         while (in.hasRemaining()) {
             messages.add(part(in));

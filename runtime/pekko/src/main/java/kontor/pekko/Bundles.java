@@ -3,11 +3,15 @@ package kontor.pekko;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -34,12 +38,23 @@ final class Bundles {
     private final JsonMapper mapper;
     private final BundleInterval interval = new BundleInterval();
     private final Batches<Address, byte[]> queues = new Batches<>(ArrayList::new);
+    private final Map<Address, ActorRef<Bundle>> inboxes = new ConcurrentHashMap<>();
+    private final String ownInbox;
+    private volatile BiConsumer<Address, PeerMessage> receiver = (_, _) -> {};
 
     Bundles(ActorSystem<?> system, LiveModel models) {
         this.system = system;
         this.cluster = Cluster.get(system);
         this.models = models;
         this.mapper = NodeJson.mapper((ExtendedActorSystem) system.classicSystem());
+        var inbox = system.systemActorOf(
+                Behaviors.<Bundle>receiveMessage(bundle -> {
+                    receive(bundle);
+                    return Behaviors.same();
+                }),
+                INBOX,
+                Props.empty());
+        this.ownInbox = ActorRefResolver.get(system).toSerializationFormat(inbox);
     }
 
     Address self() {
@@ -64,11 +79,14 @@ final class Bundles {
 
     /** Sends a message to all other members that can receive it. */
     void broadcast(PeerMessage message) {
+        var others = new HashSet<Address>();
         for (var member : cluster.state().getMembers()) {
             if (member.hasRole(ROLE) && !member.address().equals(self())) {
-                send(member.address(), message);
+                others.add(member.address());
             }
         }
+        inboxes.keySet().retainAll(others);
+        others.forEach(node -> send(node, message));
     }
 
     /** Sends a message: at once after a silence, and otherwise with the next bundle for that node. */
@@ -89,12 +107,23 @@ final class Bundles {
             return;
         }
         try {
-            var inbox = ActorRefResolver.get(system).<Bundle>resolveActorRef(node + "/system/" + INBOX);
             long deployment = models.get().deployment().number();
-            FrameBatches.ofEncoded(messages).forEach(some -> inbox.tell(new Bundle(self(), deployment, some)));
+            FrameBatches.ofEncoded(messages).forEach(some -> tell(node, new Bundle(ownInbox, deployment, some)));
         } finally {
             CompletableFuture.delayedExecutor(interval.nanos(), TimeUnit.NANOSECONDS, Runnable::run)
                     .execute(() -> drain(node));
+        }
+    }
+
+    // An actor reference that is made from a path alone would not do. If a message for it arrives before the actor
+    // exists, Pekko's
+    // compression of references sends all later ones to the dead letters, too.
+    private void tell(Address node, Bundle bundle) {
+        var inbox = inboxes.get(node);
+        if (inbox == null) {
+            system.classicSystem().actorSelection(node + "/system/" + INBOX).tell(bundle, null);
+        } else {
+            inbox.tell(bundle);
         }
     }
 
@@ -102,29 +131,27 @@ final class Bundles {
 
     /** Begins to pass each message that arrives, with its sender, to a receiver that must not block. */
     void listen(BiConsumer<Address, PeerMessage> receiver) {
-        system.systemActorOf(
-                Behaviors.<Bundle>receiveMessage(bundle -> {
-                    if (bundle.deployment() > models.get().deployment().number()) {
-                        var _ = models.reach(bundle.deployment())
-                                .thenRunAsync(() -> open(bundle, receiver), system.executionContext());
-                    } else {
-                        open(bundle, receiver);
-                    }
-                    return Behaviors.same();
-                }),
-                INBOX,
-                Props.empty());
+        this.receiver = receiver;
     }
 
-    private void open(Bundle bundle, BiConsumer<Address, PeerMessage> receiver) {
+    private void receive(Bundle bundle) {
+        var inbox = ActorRefResolver.get(system).<Bundle>resolveActorRef(bundle.sender());
+        var sender = inbox.path().address();
+        inboxes.put(sender, inbox);
+        if (bundle.deployment() > models.get().deployment().number()) {
+            var _ = models.reach(bundle.deployment())
+                    .thenRunAsync(() -> open(sender, bundle), system.executionContext());
+        } else {
+            open(sender, bundle);
+        }
+    }
+
+    private void open(Address sender, Bundle bundle) {
         for (var bytes : bundle.messages()) {
             try {
-                receiver.accept(bundle.sender(), mapper.readValue(bytes, PeerMessage.class));
+                receiver.accept(sender, mapper.readValue(bytes, PeerMessage.class));
             } catch (IOException | RuntimeException e) {
-                LOG.warn(
-                        "a message from {} cannot be handled, and is dropped: {}",
-                        bundle.sender().hostPort(),
-                        e.toString());
+                LOG.warn("a message from {} cannot be handled, and is dropped: {}", sender.hostPort(), e.toString());
             }
         }
     }

@@ -232,9 +232,7 @@ public final class PekkoNode implements AutoCloseable {
         var status = new NodeStatus(settings.shards(), meters);
         var bundles = new Bundles(system, model);
         var peers = new Peers(system, region, bundles, localShards, homes, reports, settings.patience());
-        if (settings.clustered()) {
-            bundles.listen(peers::receive);
-        }
+        bundles.listen(peers::receive);
         context.complete(new NodeContext(
                 system,
                 region,

@@ -276,7 +276,7 @@ class NodeSerializerTest {
         for (var message : sent) {
             encoded.add(mapper.writeValueAsBytes(message));
         }
-        var bundle = new Bundle(new org.apache.pekko.actor.Address("pekko", "kontor", "[::1]", 25520), 7, encoded);
+        var bundle = new Bundle("pekko://kontor@[::1]:25520/system/bundles#1", 7, encoded);
 
         var back = (Bundle) serializer.fromBinary(serializer.toBinary(bundle), serializer.manifest(bundle));
 

@@ -41,8 +41,17 @@ final class PeersTest {
             new Outcome.Done(TextNode.valueOf("x".repeat(Limits.FRAME_BATCH * 2 / 3)));
 
     private final int seed = FreePorts.one();
-    private final Side sender = new Side(seed);
-    private final Side receiver = new Side(FreePorts.one());
+    private final Side sender = new Side(LocalCluster.member(seed, seed));
+    private final Side receiver = new Side(sentToBeforeItListens(LocalCluster.member(FreePorts.one(), seed)));
+
+    /** A node is a member for a while before it starts its shards, and the others report to it meanwhile. */
+    private Joining sentToBeforeItListens(Joining member) {
+        for (int i = 0; i < 30; i++) {
+            sender.peers.report(new PeerMessage.Report(NodeReports.Phase.READY, false));
+            FaultyNode.pass(Duration.ofMillis(50));
+        }
+        return member;
+    }
 
     private final class Side {
         final Joining joining;
@@ -51,8 +60,8 @@ final class PeersTest {
         final Address address;
         final Peers peers;
 
-        Side(int port) {
-            joining = LocalCluster.member(port, seed);
+        Side(Joining joining) {
+            this.joining = joining;
             joining.models.fill(models);
             var system = joining.member().system();
             var region = system.systemActorOf(
