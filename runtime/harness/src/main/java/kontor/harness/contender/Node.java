@@ -15,11 +15,11 @@ import kontor.testkit.FreePorts;
 public final class Node implements AutoCloseable {
     private static final Duration STOPPING = Duration.ofSeconds(60);
 
-    private final Build build;
     private final Path folder;
-    private final List<String> command;
+    private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> environment;
     private final Http http = Http.local(FreePorts.one());
+    private Build build;
     private Child process;
     private long launched;
     private double readySeconds;
@@ -28,14 +28,19 @@ public final class Node implements AutoCloseable {
     public Node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
         this.build = build;
         this.folder = folder;
-        this.environment = build.environment(environment);
-        command = new ArrayList<>(build.command("run"));
-        command.addAll(List.of("--data", folder.resolve("data").toString()));
-        command.addAll(List.of("--port", Integer.toString(http.address().getPort())));
-        businesses.forEach(jar -> command.addAll(List.of("--business", jar.toString())));
-        launched = System.nanoTime();
-        process = Child.start("node", folder, command, this.environment);
+        this.environment = environment;
+        arguments.addAll(List.of("--data", folder.resolve("data").toString()));
+        arguments.addAll(List.of("--port", Integer.toString(http.address().getPort())));
+        businesses.forEach(jar -> arguments.addAll(List.of("--business", jar.toString())));
+        process = launch();
         awaitReady();
+    }
+
+    private Child launch() {
+        var command = new ArrayList<>(build.command("run"));
+        command.addAll(arguments);
+        launched = System.nanoTime();
+        return Child.start("node", folder, command, build.environment(environment));
     }
 
     private void awaitReady() {
@@ -70,10 +75,14 @@ public final class Node implements AutoCloseable {
         process.stop(STOPPING);
     }
 
+    /** Makes it another build from its next start on. */
+    public void install(Build next) {
+        build = next;
+    }
+
     /** Starts it after it has ended, and waits until it is ready. */
     public void restart() {
-        launched = System.nanoTime();
-        process = Child.start("node", folder, command, environment);
+        process = launch();
         awaitReady();
     }
 

@@ -36,6 +36,7 @@ final class Failover {
         var businesses = session.example("saas");
         try (var stores = new Stores(session)) {
             stores.withEachCluster(
+                    session.buildsWithLimitedHeap(),
                     sizes,
                     businesses,
                     cluster ->

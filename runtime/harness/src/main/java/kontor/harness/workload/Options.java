@@ -147,6 +147,12 @@ public final class Options {
     double pause = 30;
 
     @Option(
+            names = "--upgrade",
+            description =
+                    "For rolling, start the cluster with the build of --against, and restart its nodes with this build.")
+    boolean upgrade;
+
+    @Option(
             names = "--over",
             split = ",",
             paramLabel = "CURVE",
@@ -253,6 +259,9 @@ public final class Options {
                         unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
                         unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
                         unless(warmUp() >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
+                        unless(
+                                !upgrade || against != null,
+                                "--upgrade needs the earlier build: give it with --against"),
                         unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
                         unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),

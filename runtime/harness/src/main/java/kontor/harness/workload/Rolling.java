@@ -43,7 +43,12 @@ final class Rolling {
         var rolling = new Rolling(session, table);
         var sizes = session.options.nodes.isEmpty() ? List.of(USUAL_NODES) : session.options.nodes;
         try (var stores = new Stores(session)) {
-            stores.withEachCluster(sizes, List.of(session.sources.benchJar()), rolling::measure);
+            var builds = session.buildsWithLimitedHeap();
+            stores.withEachCluster(
+                    session.options.upgrade ? List.of(builds.getLast().named("upgrade")) : builds,
+                    sizes,
+                    List.of(session.sources.benchJar()),
+                    rolling::measure);
         } finally {
             rolling.plots.forEach(session::write);
         }
@@ -52,6 +57,11 @@ final class Rolling {
     private void measure(Kontor cluster) {
         var options = session.options;
         var driver = new Driver(session, cluster, cluster.track(Requests.keys(options.keys)));
+        if (options.upgrade) {
+            cluster.nodes()
+                    .forEach(
+                            node -> node.install(session.buildsWithLimitedHeap().getFirst()));
+        }
         driver.warmUp();
         double capacity = driver.send("capacity", Load.closed(driver.connections(), options.round()))
                 .rate();

@@ -52,10 +52,10 @@ final class Stores implements AutoCloseable {
     }
 
     /** Measures a cluster of each build and size on each shared store, one at a time. */
-    void withEachCluster(List<Integer> sizes, List<Path> businesses, Consumer<Kontor> measurement) {
+    void withEachCluster(List<Build> builds, List<Integer> sizes, List<Path> businesses, Consumer<Kontor> measurement) {
         for (var store : session.options.sharedStores()) {
             for (int size : sizes) {
-                for (var build : session.buildsWithLimitedHeap()) {
+                for (var build : builds) {
                     try (var lineup = new Lineup(session)) {
                         measurement.accept(cluster(lineup, store, build, size, businesses));
                     }
