@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.port.Write;
@@ -44,10 +45,13 @@ final class PostgresWrites implements ShardWrites, AutoCloseable {
         this.queue = new WriteQueue(settings.queueBytes());
         var shared = new Writer.Shared(
                 database, nouns, store, figures, queue, epochs, new PlanAges(), new AtomicLong(System.nanoTime()));
-        for (int i = 1; i <= writers; i++) {
-            threads.add(
-                    Thread.ofPlatform().daemon().name("kontor-pg-writer-" + i).start(new Writer(shared)::run));
-        }
+        IntStream.range(0, writers).forEach(number -> {
+            var writer = new Writer(shared);
+            threads.add(Thread.ofPlatform()
+                    .daemon()
+                    .name("kontor-pg-writer-" + number)
+                    .start(() -> writer.run(number)));
+        });
     }
 
     WriteQueue queue() {

@@ -3,11 +3,14 @@ package kontor.store.postgres;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
@@ -18,14 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The requests that wait for the writers. A shard is in one round at a time, so its writes stay in order. A further round begins beside
- * those in progress only for enough work, so that transactions stay large.
+ * those in progress only for enough work, so that transactions stay large. The free writer with the lowest number takes it, because
+ * threads and server processes that only take turns cost more than one.
  */
 final class WriteQueue {
     private static final int MOST_WRITES = 1_000;
     private static final long MOST_BYTES = 4L << 20;
 
-    /** With this much work, such as 20 small events with their runs, the fixed cost of a transaction is a small part. */
-    static final long BYTES_FOR_FURTHER_ROUND = 48 << 10;
+    /** With this much work, such as 40 small events with their runs, the fixed cost of a transaction is a small part. */
+    static final long BYTES_FOR_FURTHER_ROUND = 96 << 10;
 
     /** A write. It counts against the queue's size until it has ended. */
     final class Waiting {
@@ -82,6 +86,7 @@ final class WriteQueue {
         final List<Waiting> writes = new ArrayList<>();
         private final BitSet shards = new BitSet();
         private final long began = System.nanoTime();
+        private int writer;
         private boolean isAlone;
 
         boolean isEmpty() {
@@ -94,6 +99,8 @@ final class WriteQueue {
     private final List<Waiting> writes = new ArrayList<>();
     private final List<Claim> claims = new ArrayList<>();
     private final List<Round> inProgress = new ArrayList<>();
+    private final BitSet working = new BitSet();
+    private final Map<Integer, Thread> threads = new HashMap<>();
     private long waitingBytes;
     private int waitingInTotalOrder;
     private long idleSince = System.nanoTime();
@@ -136,10 +143,10 @@ final class WriteQueue {
         return claim.epoch();
     }
 
-    // All writers wait for the same thing, so one is enough.
     private void wakeWriterIfWorthwhile() {
-        if (mayBeginRound()) {
-            notify();
+        var next = threads.get(working.nextClearBit(0));
+        if (next != null && mayBeginRound()) {
+            LockSupport.unpark(next);
         }
     }
 
@@ -163,24 +170,43 @@ final class WriteQueue {
     }
 
     /**
-     * Waits for a round, which the caller must {@link #finish}. After that much time without any, one caller gets an empty round. Returns
-     * null once the queue is closed and empty.
+     * Waits for a round for the writer with a number from 0, which must {@link #finish} it. After that much time without any, the first
+     * writer gets an empty round. Returns null once the queue is closed and empty.
      */
-    synchronized @Nullable Round take(Duration patience) throws InterruptedException {
-        while (!closed || !writes.isEmpty() || !claims.isEmpty()) {
-            var round = mayBeginRound() ? nextRound() : null;
-            if (round == null && inProgress.isEmpty() && System.nanoTime() - idleSince >= patience.toNanos()) {
-                round = new Round();
+    @Nullable
+    Round take(int writer, Duration patience) {
+        while (true) {
+            synchronized (this) {
+                threads.put(writer, Thread.currentThread());
+                if (closed && writes.isEmpty() && claims.isEmpty()) {
+                    threads.values().forEach(LockSupport::unpark);
+                    return null;
+                }
+                var round = poll(writer, patience);
+                if (round != null) {
+                    return round;
+                }
             }
-            if (round != null) {
-                inProgress.add(round);
-                wakeWriterIfWorthwhile();
-                return round;
-            }
-            wait(patience.toMillis());
+            LockSupport.parkNanos(patience.toNanos());
         }
-        notifyAll();
-        return null;
+    }
+
+    /** Like {@link #take}, but returns null instead of waiting. */
+    synchronized @Nullable Round poll(int writer, Duration patience) {
+        if (writer != working.nextClearBit(0)) {
+            return null;
+        }
+        var round = mayBeginRound() ? nextRound() : null;
+        if (round == null && inProgress.isEmpty() && System.nanoTime() - idleSince >= patience.toNanos()) {
+            round = new Round();
+        }
+        if (round != null) {
+            round.writer = writer;
+            working.set(writer);
+            inProgress.add(round);
+            wakeWriterIfWorthwhile();
+        }
+        return round;
     }
 
     /** Takes the requests of the shards that are in no round. Returns null if they are too few for a further round. */
@@ -209,10 +235,12 @@ final class WriteQueue {
         return round;
     }
 
-    /** Releases the shards of a round whose requests have all ended. Its writer is about to {@link #take} the next. */
+    /** Releases the shards of a round whose requests have all ended. */
     synchronized void finish(Round round) {
         inProgress.remove(round);
+        working.clear(round.writer);
         idleSince = System.nanoTime();
+        wakeWriterIfWorthwhile();
     }
 
     /** Whether a round other than this one has been in progress for that long. */
@@ -231,6 +259,6 @@ final class WriteQueue {
 
     synchronized void close() {
         closed = true;
-        notifyAll();
+        threads.values().forEach(LockSupport::unpark);
     }
 }

@@ -63,16 +63,13 @@ final class Writer {
         this.suspectUntil = shared.suspectUntil();
     }
 
-    void run() {
-        try {
-            for (var round = queue.take(IDLE); round != null; round = queue.take(IDLE)) {
-                health.working(true);
-                work(round);
-                health.working(false);
-                queue.finish(round);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    /** Works until the queue is closed. The writers of a node are numbered from 0. */
+    void run(int number) {
+        for (var round = queue.take(number, IDLE); round != null; round = queue.take(number, IDLE)) {
+            health.working(true);
+            work(round);
+            health.working(false);
+            queue.finish(round);
         }
     }
 

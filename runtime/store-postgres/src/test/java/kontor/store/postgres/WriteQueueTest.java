@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.RowWrite;
 import kontor.kernel.shard.ShardRecord;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class WriteQueueTest {
+    private static final Duration PATIENCE = Duration.ofHours(1);
     private static final long ENOUGH = WriteQueue.BYTES_FOR_FURTHER_ROUND;
 
     private final WriteQueue queue = new WriteQueue(Long.MAX_VALUE);
@@ -33,16 +36,13 @@ final class WriteQueueTest {
         var _ = queue.write(shard, 1, new ShardRecord(shard, 1, 1, List.of(), bytes));
     }
 
-    /** Returns the next round, or null if a writer would have to wait for it. */
+    /** Returns the next round of any of four writers, or null if all would have to wait. */
     private WriteQueue.@Nullable Round poll() {
-        Thread.currentThread().interrupt();
-        try {
-            return queue.take(Duration.ofHours(1));
-        } catch (InterruptedException _) {
-            return null;
-        } finally {
-            Thread.interrupted();
-        }
+        return IntStream.range(0, 4)
+                .mapToObj(writer -> queue.poll(writer, PATIENCE))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private static List<Integer> shards(WriteQueue.Round round) {
@@ -68,6 +68,17 @@ final class WriteQueueTest {
         var next = poll();
         assertThat(shards(next)).containsExactly(0);
         assertThat(next.claims).hasSize(1);
+    }
+
+    @Test
+    void theSecondWriterWorksOnlyWhileTheFirstIsBusy() {
+        add(0, ENOUGH);
+        assertThat(queue.poll(1, PATIENCE)).isNull();
+        assertThat(queue.poll(0, PATIENCE)).isNotNull();
+
+        add(1, ENOUGH);
+
+        assertThat(queue.poll(1, PATIENCE)).isNotNull();
     }
 
     @Test
