@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -51,11 +52,17 @@ final class Submissions {
     /** The submissions in flight, by message identity. */
     private final Map<String, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
 
-    /** For each unanswered attempt, the trigger that starts its retry, and its shard. */
-    private final Map<CompletableFuture<Void>, Integer> retryTriggers = new ConcurrentHashMap<>();
+    /** For each unanswered attempt, the trigger that starts its retry. */
+    private final Set<RetryTrigger> retryTriggers = ConcurrentHashMap.newKeySet();
 
     /** The shards that are being pinged until they are up. All retries for a shard share one probe. */
     private final Map<Integer, CompletableFuture<Void>> probes = new ConcurrentHashMap<>();
+
+    private record RetryTrigger(int shard, CompletableFuture<Void> fired) {
+        void fire() {
+            fired.complete(null);
+        }
+    }
 
     /** Messages for one shard. Their sender waits for the runs until {@code until}, a value of {@link System#nanoTime}. */
     private record Submission(
@@ -75,7 +82,7 @@ final class Submissions {
         this.duplicates = new Duplicates(node);
         if (node.settings().clustered()) {
             // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
-            membership.onRemoved(() -> List.copyOf(retryTriggers.keySet()).forEach(trigger -> trigger.complete(null)));
+            membership.onRemoved(() -> List.copyOf(retryTriggers).forEach(RetryTrigger::fire));
             node.homes().onStarted(this::retryEarlierAttempts);
         }
     }
@@ -83,13 +90,12 @@ final class Submissions {
     // Without this, an attempt that was dropped during a move would be retried only after the whole time that its
     // caller waits for runs.
     private void retryEarlierAttempts(int shard) {
-        var earlier = retryTriggers.entrySet().stream()
-                .filter(attempt -> attempt.getValue() == shard)
-                .map(Map.Entry::getKey)
+        var earlier = retryTriggers.stream()
+                .filter(trigger -> trigger.shard() == shard)
                 .toList();
         if (!earlier.isEmpty()) {
-            AFTER_BUFFERED_SUBMISSIONS.execute(() ->
-                    earlier.stream().filter(retryTriggers::containsKey).forEach(trigger -> trigger.complete(null)));
+            AFTER_BUFFERED_SUBMISSIONS.execute(
+                    () -> earlier.stream().filter(retryTriggers::contains).forEach(RetryTrigger::fire));
         }
     }
 
@@ -264,15 +270,15 @@ final class Submissions {
     // answer.
     private CompletionStage<List<Result>> withRetry(
             Submission submission, Function<Submission, CompletionStage<List<Result>>> attempt) {
-        var trigger = new CompletableFuture<Void>();
-        retryTriggers.put(trigger, submission.shard());
-        var next = trigger.thenCompose(_ -> retryWhenUp(submission));
+        var trigger = new RetryTrigger(submission.shard(), new CompletableFuture<>());
+        retryTriggers.add(trigger);
+        var next = trigger.fired().thenCompose(_ -> retryWhenUp(submission));
         return attempt.apply(submission)
                 .exceptionallyCompose(failure -> {
                     if (!(Futures.cause(failure) instanceof ShardClient.OutcomeUnknown)) {
                         return CompletableFuture.failedStage(failure);
                     }
-                    trigger.complete(null);
+                    trigger.fire();
                     return next;
                 })
                 .applyToEither(next, results -> results)
