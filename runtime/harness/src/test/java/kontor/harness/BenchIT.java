@@ -82,6 +82,55 @@ class BenchIT {
     }
 
     @Test
+    void aCommitLatencyDelaysEveryCommitOfPostgres(@TempDir Path folder) {
+        var command = Command.run(
+                "track",
+                "--json",
+                "--store=postgres",
+                "--commit-latency=0,300",
+                "--load=single",
+                "--rounds=2",
+                "--seconds=0.5",
+                "--warm-up=0",
+                "--jvm=-XX:TieredStopAtLevel=1",
+                "--data=" + openToPostgres(folder));
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.out().lines().map(Json::parse))
+                .filteredOn(line -> line.path("contender").asText().endsWith("commits of 300 ms") && line.has("median"))
+                .singleElement()
+                .satisfies(line ->
+                        assertThat(line.at("/median/p50Millis").asDouble()).isGreaterThanOrEqualTo(300));
+    }
+
+    @Test
+    void aRollingRestartUnderLoadFailsNoRequestAndIsPlotted(@TempDir Path folder) {
+        var command = Command.run(
+                "rolling",
+                "--json",
+                "--store=postgres",
+                "--load=open",
+                "--rate=50",
+                "--seconds=1",
+                "--pause=2",
+                "--connections=16",
+                "--warm-up=0",
+                "--jvm=-XX:TieredStopAtLevel=1",
+                "--data=" + openToPostgres(folder),
+                "--plots=" + folder.resolve("plots"));
+
+        assertThat(command.exitCode()).as(command.err()).isZero();
+        assertThat(command.err()).doesNotContain("status ", "connection lost", "no response");
+        assertThat(folder.resolve("plots/rolling-open-p99.svg")).content().contains("polyline");
+    }
+
+    // Under root, the server runs as another user.
+    private static Path openToPostgres(Path folder) {
+        assertThat(folder.toFile().setExecutable(true, false)).isTrue();
+        return folder;
+    }
+
+    @Test
     void gateServesEachCallOnceAndFiveAtATime(@TempDir Path folder) {
         var command =
                 Command.run("gate", "--size=50", "--warm-up=0", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);

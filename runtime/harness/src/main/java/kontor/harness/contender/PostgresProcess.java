@@ -18,6 +18,7 @@ import kontor.harness.system.Child;
 import kontor.harness.system.Folders;
 import kontor.harness.system.Tools;
 import kontor.testkit.FreePorts;
+import kontor.testkit.tools.TestTools;
 import org.jspecify.annotations.Nullable;
 
 /** A new PostgreSQL server with its default settings, on a free loopback port. */
@@ -45,14 +46,16 @@ public final class PostgresProcess implements AutoCloseable {
         // Debian keeps the server's programs off the PATH, in a folder for each version.
         var debian = Stream.of(Objects.requireNonNullElse(new File("/usr/lib/postgresql").listFiles(), new File[0]))
                 .map(version -> version.toPath().resolve("bin/initdb"))
-                .filter(Files::isExecutable)
-                .max(Comparator.naturalOrder());
-        return Tools.find("initdb")
-                .or(() -> debian)
-                .map(initdb -> initdb.resolveSibling(""))
-                .orElseThrow(() -> BenchException.missing("postgres needs the server of PostgreSQL 15 or newer,"
-                        + " and initdb is neither on the PATH nor in /usr/lib/postgresql. Install it, for example:"
-                        + " apt install postgresql | brew install postgresql"));
+                .sorted(Comparator.reverseOrder());
+        try {
+            return Tools.find("initdb")
+                    .orElseGet(() -> TestTools.installed().find("initdb", debian))
+                    .resolveSibling("");
+        } catch (IllegalStateException _) {
+            throw BenchException.missing(
+                    "postgres needs the server of PostgreSQL 15 or newer, and initdb is neither on the PATH"
+                            + " nor in /usr/lib/postgresql. Install it, for example: ./kontor setup | apt install postgresql | brew install postgresql");
+        }
     }
 
     // PostgreSQL refuses to run as root.

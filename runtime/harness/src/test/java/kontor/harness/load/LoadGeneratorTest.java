@@ -83,6 +83,43 @@ class LoadGeneratorTest {
     }
 
     @Test
+    void aBalancerMovesTheConnectionsWithoutLosingARequestAndEndsTheLoad() throws IOException {
+        var other = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var balancer = new Balancer(List.of(server.getAddress()));
+        var generator = generator(_ -> {
+            balancer.use(List.of(other.getAddress()));
+            return 200;
+        });
+        other.createContext(
+                "/",
+                exchange -> answer(exchange, number -> {
+                    if (number == 9) {
+                        balancer.close();
+                    }
+                    return 200;
+                }));
+        other.start();
+        try {
+            var outcome = generator.run(Load.closed(1, Duration.ofHours(1)), balancer);
+
+            assertThat(outcome.failures()).isEmpty();
+            assertThat(outcome.succeeded()).isEqualTo(10);
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void aTimelineShowsASecondWithoutResponsesAndLeavesOutTheLastSecond() {
+        var timeline = new Timeline();
+        IntStream.of(0, 0, 0, 2, 3)
+                .forEach(second -> timeline.add(Duration.ofSeconds(second).toNanos(), 100));
+
+        assertThat(timeline.windows(1, 1)).extracting(Timeline.Window::rate).containsExactly(3.0, 0.0, 1.0);
+        assertThat(timeline.windows(2, 1)).extracting(Timeline.Window::rate).containsExactly(1.5, 0.5);
+    }
+
+    @Test
     void aWrongBodyIsAFailure() {
         var generator = generator(_ -> 200, new Traffic(REQUEST::with, 200, (number, _) -> number != 2));
 
