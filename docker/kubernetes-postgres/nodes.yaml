@@ -14,7 +14,8 @@ spec:
   # One after the other, each only when the one before it is ready: shards are handed over, nothing is lost.
   updateStrategy:
     type: RollingUpdate
-  minReadySeconds: 10
+  # A new node warms up for this long before the next one hands its shards to it.
+  minReadySeconds: 30
   selector:
     matchLabels:
       app.kubernetes.io/name: kontor
