@@ -317,10 +317,11 @@ public final class KontorNode implements AutoCloseable {
         try {
             // A node that has lost its cluster cannot finish anything.
             if (!lost().toCompletableFuture().isDone()) {
-                pekko.handOver();
                 if (!pekko.awaitQuiet(config.shutdown())) {
                     LOG.info("some runs are still executing; they continue after the next start");
                 }
+                // Only now, because a shard that moves abandons its executing runs.
+                pekko.handOver();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

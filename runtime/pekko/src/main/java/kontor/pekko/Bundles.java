@@ -116,8 +116,7 @@ final class Bundles {
     }
 
     // An actor reference that is made from a path alone would not do. If a message for it arrives before the actor
-    // exists, Pekko's
-    // compression of references sends all later ones to the dead letters, too.
+    // exists, Pekko's compression of references sends all later ones to the dead letters, too.
     private void tell(Address node, Bundle bundle) {
         var inbox = inboxes.get(node);
         if (inbox == null) {
