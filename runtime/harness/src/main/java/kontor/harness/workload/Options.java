@@ -256,18 +256,7 @@ public final class Options {
         boolean onlyTrack = workloads.stream().allMatch(Workload::isTrack);
         boolean transfers = workloads.contains(Workload.TRANSFER);
         return Stream.of(
-                        unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
-                        unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
-                        unless(warmUp() >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
-                        unless(
-                                !upgrade || against != null,
-                                "--upgrade needs the earlier build: give it with --against"),
-                        unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
-                        unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
-                        unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
-                        unless(
-                                commitLatencies.stream().allMatch(millis -> millis >= 0),
-                                "--commit-latency is " + commitLatencies + "; expected 0 or more"),
+                        invalidValue(),
                         unless(
                                 commitLatencies.equals(List.of(0))
                                         || (workloads.stream().allMatch(Workload::isStream)
@@ -316,6 +305,24 @@ public final class Options {
                         unless(
                                 url == null || ("http".equals(url.getScheme()) && url.getPort() > 0),
                                 "--url is " + url + "; expected host and port, such as http://127.0.0.1:8080"))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> invalidValue() {
+        return Stream.of(
+                        unless(rounds() >= 1, "--rounds is " + rounds + "; expected 1 or more"),
+                        unless(seconds > 0, "--seconds is " + seconds + "; expected more than 0"),
+                        unless(warmUp() >= 0, "--warm-up is " + warmUp + "; expected 0 or more"),
+                        unless(
+                                !upgrade || against != null,
+                                "--upgrade needs the earlier build: give it with --against"),
+                        unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
+                        unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
+                        unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
+                        unless(
+                                commitLatencies.stream().allMatch(millis -> millis >= 0),
+                                "--commit-latency is " + commitLatencies + "; expected 0 or more"))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

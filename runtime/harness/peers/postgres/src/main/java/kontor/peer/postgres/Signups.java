@@ -37,7 +37,8 @@ final class Signups {
                 ('trial', ?::jsonb, now() + interval '14 days')""";
 
     /** Text and HTML together are as long as the example's welcome mail. */
-    private static final String PARAGRAPH = "Your trial of the Analytics Platform has begun, and you can connect your first source of data now. ";
+    private static final String PARAGRAPH =
+            "Your trial of the Analytics Platform has begun, and you can connect your first source of data now. ";
 
     private final DataSource pool;
     private final SecureRandom random = new SecureRandom();
@@ -58,10 +59,34 @@ final class Signups {
         var key = HexFormat.of().formatHex(secret);
         var hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8)));
         var text = "Welcome, " + email + ". " + PARAGRAPH.repeat(3);
-        var html = "<html><body><h1>Welcome, " + email + "</h1>" + ("<p>" + PARAGRAPH + "</p>").repeat(12) + "</body></html>";
+        var html = "<html><body><h1>Welcome, " + email + "</h1>" + ("<p>" + PARAGRAPH + "</p>").repeat(12)
+                + "</body></html>";
         try (var connection = pool.getConnection()) {
-            update(connection, SIGNUP, UUID.randomUUID().toString(), body, email, id, id, email, database, id, hash, id, key.substring(0, 8),
-                    id, body, id, database, id, hash, email, text, html, "New trial signup: " + email, body);
+            update(
+                    connection,
+                    SIGNUP,
+                    UUID.randomUUID().toString(),
+                    body,
+                    email,
+                    id,
+                    id,
+                    email,
+                    database,
+                    id,
+                    hash,
+                    id,
+                    key.substring(0, 8),
+                    id,
+                    body,
+                    id,
+                    database,
+                    id,
+                    hash,
+                    email,
+                    text,
+                    html,
+                    "New trial signup: " + email,
+                    body);
             connection.commit();
         }
     }
