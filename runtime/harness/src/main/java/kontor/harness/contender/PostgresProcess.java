@@ -48,9 +48,7 @@ public final class PostgresProcess implements AutoCloseable {
                 .map(version -> version.toPath().resolve("bin/initdb"))
                 .sorted(Comparator.reverseOrder());
         try {
-            return Tools.find("initdb")
-                    .orElseGet(() -> TestTools.installed().find("initdb", debian))
-                    .resolveSibling("");
+            return TestTools.installed().find("initdb", debian).resolveSibling("");
         } catch (IllegalStateException _) {
             throw BenchException.missing(
                     "postgres needs the server of PostgreSQL 15 or newer, and initdb is neither on the PATH"
