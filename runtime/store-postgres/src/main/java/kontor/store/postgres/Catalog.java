@@ -47,7 +47,7 @@ final class Catalog extends Nouns<NounTable> {
     void migrate(Collection<NounModel> models) {
         boolean isRunning = !inOrder().isEmpty();
         stopIndexing();
-        use(models.isEmpty() ? List.of() : database.read(session -> migratePatiently(session, models)));
+        use(models.isEmpty() ? List.of() : database.despiteStalls(session -> migratePatiently(session, models)));
         if (mayChange && !models.isEmpty()) {
             index(isRunning);
         }

@@ -29,6 +29,8 @@ final class Database implements AutoCloseable {
             + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
             + " SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
 
+    private static final int MOST_STALLS = 3;
+
     private final PostgresSettings settings;
     private final HikariDataSource pool;
     private final CommitMarks marks;
@@ -91,8 +93,9 @@ final class Database implements AutoCloseable {
             try {
                 return explained(new Session(connection, '"' + settings.schema() + '"', marks), work);
             } catch (SQLException e) {
-                if (Set.of(Failures.READ_ONLY, Failures.OTHER_STORE).contains(Failures.state(e))) {
-                    // The address may lead to the right server next time.
+                if (Set.of(Failures.READ_ONLY, Failures.OTHER_STORE, Failures.IDLE_TOO_LONG)
+                        .contains(Failures.state(e))) {
+                    // The session has ended, or the address may lead to the right server next time.
                     pool.evictConnection(connection);
                 }
                 throw e;
@@ -123,7 +126,23 @@ final class Database implements AutoCloseable {
 
     /** Runs work in one transaction, which is durable when this returns. After KON-3800 or KON-3806 it may have been committed or not. */
     <T extends @Nullable Object> T transaction(Work<T> work) {
-        return read(session -> transaction(session, work));
+        return despiteStalls(session -> transaction(session, work));
+    }
+
+    /**
+     * Like {@link #read}, for work that has no effect but its one transaction. If this process stalls for so long that the server rolls
+     * that back, as in a long garbage collection or on a starved machine, the work is repeated on another connection.
+     */
+    <T extends @Nullable Object> T despiteStalls(Work<T> work) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return attempt(work);
+            } catch (SQLException e) {
+                if (!Failures.state(e).equals(Failures.IDLE_TOO_LONG) || attempt == MOST_STALLS) {
+                    throw Failures.of(e, settings);
+                }
+            }
+        }
     }
 
     static <T extends @Nullable Object> T transaction(Session session, Work<T> work) throws SQLException {

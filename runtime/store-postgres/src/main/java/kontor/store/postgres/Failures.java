@@ -21,6 +21,9 @@ final class Failures {
 
     static final String READ_ONLY = "25006";
 
+    /** The server has rolled back a transaction whose next statement did not arrive in time, and has ended the session. */
+    static final String IDLE_TOO_LONG = "25P03";
+
     private Failures() {}
 
     static KontorException of(SQLException failure, PostgresSettings settings) {
@@ -113,7 +116,7 @@ final class Failures {
             case "53100" -> Code.DISK_FULL;
             case "57014" -> Code.READ_TOO_SLOW;
             case "54000" -> Code.WRITE_TOO_LARGE;
-            case "53300", "25P03", "55P03", "40P01" -> Code.POSTGRES_UNREACHABLE;
+            case "53300", IDLE_TOO_LONG, "55P03", "40P01" -> Code.POSTGRES_UNREACHABLE;
             default -> {
                 if (!state.startsWith("08") && !state.startsWith("57P")) {
                     yield Code.STORE_FAILED;
