@@ -68,7 +68,6 @@ final class Figures {
     final class Health {
         private volatile @Nullable Outage outage;
         private volatile @Nullable Long askedAt;
-        private volatile boolean isWorking;
 
         void asking() {
             askedAt = System.nanoTime();
@@ -78,19 +77,7 @@ final class Figures {
         boolean succeeded() {
             boolean wasOut = outage != null;
             outage = null;
-            // An idle writer's probe may have failed, and it may not get another round for long.
-            writers.forEach(Health::endOutageIfIdle);
             return wasOut;
-        }
-
-        private void endOutageIfIdle() {
-            if (!isWorking) {
-                outage = null;
-            }
-        }
-
-        void working(boolean now) {
-            isWorking = now;
         }
 
         void answered() {

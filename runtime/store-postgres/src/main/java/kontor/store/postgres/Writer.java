@@ -66,9 +66,7 @@ final class Writer {
     /** Works until the queue is closed. The writers of a node are numbered from 0. */
     void run(int number) {
         for (var round = queue.take(number, IDLE); round != null; round = queue.take(number, IDLE)) {
-            health.working(true);
             work(round);
-            health.working(false);
             queue.finish(round);
         }
     }
