@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.Coalescer.Blame;
 import kontor.kernel.backend.Coalescer.Call;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> a piece of work
  */
-public final class Rounds<T> {
+final class Rounds<T> {
     /** A round that takes longer, as with a frozen server, holds up neither the next nor its callers that have an answer. */
     static final Duration PATIENCE = Duration.ofMillis(100);
 
@@ -55,16 +54,8 @@ public final class Rounds<T> {
         });
     }
 
-    /** Returns rounds that only start their tasks together, each once. */
-    public static Rounds<Supplier<CompletionStage<Void>>> ofTasks() {
-        return new Rounds<>(
-                calls -> calls.stream().map(List::of).toList(),
-                one -> one.getFirst().get(),
-                PATIENCE);
-    }
-
     /** Sends these pieces in one round. Completes when all have ended, on a thread of its own. */
-    public CompletionStage<Void> send(Collection<T> pieces) {
+    CompletionStage<Void> send(Collection<T> pieces) {
         return Cql.onVirtualThread(CompletableFuture.allOf(rounds.askAll(pieces).toArray(CompletableFuture[]::new)));
     }
 }
