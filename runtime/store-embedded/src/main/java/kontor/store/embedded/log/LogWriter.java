@@ -211,6 +211,9 @@ public final class LogWriter {
         try {
             for (var write : batch) {
                 int before = statements.size();
+                if (!write.logged()) {
+                    transaction.openComplete();
+                }
                 try {
                     if (!refusals.containsKey(write)) {
                         write.apply(tables);
@@ -257,7 +260,7 @@ public final class LogWriter {
     private void readInTransaction() {
         for (var read : tables.lag.takeReads()) {
             try {
-                transaction.open();
+                transaction.openComplete();
                 read.runOn(db);
             } catch (Throwable e) {
                 transaction.rollBack();

@@ -24,7 +24,7 @@ import org.sqlite.SQLiteException;
  */
 final class TableTransaction {
     private static final Logger LOG = LoggerFactory.getLogger(TableTransaction.class);
-    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int MAX_BYTES = 2 * 1024 * 1024;
 
     private final SqlConnection db;
@@ -92,6 +92,12 @@ final class TableTransaction {
         open = true;
     }
 
+    /** Like {@link #open}, and also executes the statements that have only been logged so far. */
+    void openComplete() throws SQLException {
+        open();
+        tables.steps.catchUp();
+    }
+
     /**
      * Takes the write lock. A reader that finds the WAL index being changed holds that lock for a moment, or longer if its thread has to
      * wait for a core. Another program that has opened the file may hold it for longer still.
@@ -137,7 +143,7 @@ final class TableTransaction {
     }
 
     private void commit(long reached) throws SQLException {
-        open();
+        openComplete();
         LogReplay.putSequence(db, reached);
         listener.committing(db);
         db.execPrepared("COMMIT");

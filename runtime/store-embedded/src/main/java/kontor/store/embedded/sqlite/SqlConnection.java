@@ -96,13 +96,25 @@ public final class SqlConnection implements AutoCloseable {
 
     /** Changes rows, and returns how many. */
     public long update(String sql, @Nullable Object... values) throws SQLException {
-        var statement = prepared(sql);
-        bind(statement, values);
-        long changed = statement.executeLargeUpdate();
-        if (recording != null && changed > 0) {
-            recording.add(sql, values);
+        long changed = updateUnrecorded(sql, values);
+        if (changed > 0) {
+            record(sql, values);
         }
         return changed;
+    }
+
+    /** Records a statement that changes rows, without executing it. */
+    public void record(String sql, @Nullable Object... values) {
+        if (recording != null) {
+            recording.add(sql, values);
+        }
+    }
+
+    /** Executes a statement that was {@linkplain #record recorded} earlier, and returns the number of changed rows. */
+    public long updateUnrecorded(String sql, @Nullable Object... values) throws SQLException {
+        var statement = prepared(sql);
+        bind(statement, values);
+        return statement.executeLargeUpdate();
     }
 
     /** Makes {@link #update} and {@link #exec} record their statements, until this is called with null. */

@@ -1,6 +1,7 @@
 package kontor.store.embedded.table;
 
 import java.sql.SQLException;
+import java.util.List;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.rows.WriteConflicts;
@@ -14,10 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the message log. */
 final class MessageTable {
+    private static final int IDENTITY_BYTES = 256;
 
     private final SqlConnection db;
     private final int shards;
     private final RecentRows<Long, String> recentData = new RecentRows<>(String::length);
+
+    /** The positions of the messages that have become pending lately, by source and id. */
+    private final RecentRows<List<String>, Long> recentlyPending = new RecentRows<>(_ -> IDENTITY_BYTES);
 
     private long last;
     private long latest = Long.MIN_VALUE;
@@ -31,6 +36,7 @@ final class MessageTable {
     /** Reads the end of the message log, at startup and after a rollback. */
     void load() throws SQLException {
         recentData.clear();
+        recentlyPending.clear();
         last = db.number("SELECT coalesce(max(position), 0) FROM k_message");
         latest = db.first(
                         "SELECT max(accepted) FROM k_message WHERE position >= ? AND typeof(accepted) = 'integer'",
@@ -97,6 +103,9 @@ final class MessageTable {
         if (pending || runs > 0) {
             recentData.put(last, data.text());
         }
+        if (pending) {
+            recentlyPending.put(List.of(message.source(), message.id()), last);
+        }
         return last;
     }
 
@@ -140,12 +149,20 @@ final class MessageTable {
         return db.number("SELECT position FROM k_message WHERE id = ? AND source = ?", id, source);
     }
 
-    /** Links a pending message to its runs. */
-    void markDispatched(long position, long firstRun, int runs) throws SQLException {
+    boolean isPending(String source, String id) throws SQLException {
+        return recentlyPending.get(List.of(source, id)) != null
+                || db.number("SELECT pending FROM k_message WHERE id = ? AND source = ?", id, source) > 0;
+    }
+
+    /** Links a pending message to its runs, and returns its position. */
+    long markDispatched(String source, String id, long firstRun, int runs) throws SQLException {
+        var known = recentlyPending.take(List.of(source, id));
+        long position = known == null ? position(source, id) : known;
         db.update(
                 "UPDATE k_message SET pending = NULL, first_run = ?, runs = ? WHERE position = ?",
                 runs == 0 ? null : firstRun,
                 runs == 0 ? null : runs,
                 position);
+        return position;
     }
 }

@@ -77,7 +77,7 @@ final class RunChanges {
             return;
         }
         writeRun(known, change, null);
-        RunSteps.putRows(tables.db, known.row(), change.steps);
+        tables.steps.put(known.row(), change.steps, recent != null && recent.isEmpty());
         if (recent != null) {
             tables.stepRows.put(known.row(), change.addStepsTo(recent));
         }
@@ -95,9 +95,9 @@ final class RunChanges {
         var packed = earlier == null ? null : pack(known, change.addStepsTo(earlier), prepared);
         writeRun(known, change, packed);
         if (packed == null) {
-            RunSteps.putRows(tables.db, known.row(), change.steps);
+            tables.steps.put(known.row(), change.steps, false);
         } else if (mayHaveRows) {
-            RunSteps.deleteRows(tables.db, known.row());
+            tables.steps.delete(known.row());
         }
     }
 
@@ -112,6 +112,7 @@ final class RunChanges {
 
     /** Returns the stored steps of a run; null if they are too large to be packed. */
     private @Nullable NavigableMap<Integer, StepText> readSteps(RunTable.Known known) throws SQLException {
+        tables.steps.catchUp(known.row());
         var steps = known.hasPackedSteps() ? RunSteps.packed(tables.db, known.row()) : new TreeMap<Integer, StepText>();
         return RunSteps.addRows(tables.db, known.row(), steps) ? steps : null;
     }

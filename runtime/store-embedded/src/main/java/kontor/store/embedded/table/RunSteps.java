@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.store.embedded.schema.PackedColumns;
 import kontor.store.embedded.schema.RowMappers;
-import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.packed.Deflation;
 import kontor.store.packed.Packer;
@@ -82,28 +81,6 @@ public final class RunSteps {
             sum += step.size();
         }
         return Math.clamp(sum, 0, Integer.MAX_VALUE);
-    }
-
-    static void putRows(SqlConnection db, long run, Collection<StepText> steps) throws SQLException {
-        for (var step : steps) {
-            db.update(
-                    "INSERT OR REPLACE INTO k_step(run, step, kind, target, hash, request, outcome, started, ended,"
-                            + " attempts) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                    run,
-                    step.index(),
-                    step.kind(),
-                    step.target(),
-                    step.hash(),
-                    step.request(),
-                    step.outcome(),
-                    TimeColumns.of(step.startedAt()),
-                    TimeColumns.of(step.endedAt()),
-                    step.attempts());
-        }
-    }
-
-    static void deleteRows(SqlConnection db, long run) throws SQLException {
-        db.update("DELETE FROM k_step WHERE run = ?", run);
     }
 
     /** Returns the value of the column {@code steps}. It uses the bytes that were {@code prepared} if they were made of the same values. */

@@ -25,6 +25,8 @@ public final class RunTable {
     /** The runs of a second or two. More entries would only survive the young generation. */
     private static final int MAX_CACHED = 8_192;
 
+    private static final int RECORD_BYTES = 1_024;
+
     static final int MAX_LONG_EVENTS = 4;
 
     private final SqlConnection db;
@@ -39,6 +41,9 @@ public final class RunTable {
             return true;
         }
     };
+    /** The runs that have lately been suspended, because an answer often follows at once. */
+    private final RecentRows<String, RunRecord> recentlySuspended = new RecentRows<>(_ -> RECORD_BYTES);
+
     private final Map<String, Integer> openRunDeltas = new HashMap<>();
     private long last;
 
@@ -87,6 +92,7 @@ public final class RunTable {
     /** Clears the cache of runs, after some were deleted. */
     public void clearCache() throws SQLException {
         recent.clear();
+        recentlySuspended.clear();
         allKnownAfter = db.first("SELECT coalesce(max(id), '') FROM k_run", row -> row.getString(1))
                 .orElseThrow();
     }
@@ -138,7 +144,7 @@ public final class RunTable {
                 JsonColumns.operations(run.operations()),
                 JsonColumns.release(run.release()),
                 steps);
-        recent.put(run.id(), known.written(run.state(), steps != null));
+        remember(known, run, steps != null);
         count(run.rule(), null, run.state());
     }
 
@@ -158,8 +164,30 @@ public final class RunTable {
                 JsonColumns.release(run.release()),
                 steps,
                 cached.row());
-        recent.put(run.id(), cached.written(run.state(), steps != null));
+        remember(cached, run, steps != null);
         count(cached.rule(), cached.state(), run.state());
+    }
+
+    private void remember(Known known, RunRecord run, boolean withSteps) {
+        recent.put(run.id(), known.written(run.state(), withSteps));
+        if (run.state() == RunState.WAITING && run.error() == null && run.result() == null) {
+            recentlySuspended.put(run.id(), run);
+        } else {
+            recentlySuspended.take(run.id());
+        }
+    }
+
+    /** Returns a run that exists. */
+    RunRecord read(String id) throws SQLException {
+        var known = recentlySuspended.get(id);
+        return known != null
+                ? known
+                : db.first(
+                                "SELECT " + RowMappers.RUN
+                                        + " FROM k_run r JOIN k_message m ON m.position = r.message WHERE r.id = ?",
+                                row -> RowMappers.run(row, 1),
+                                id)
+                        .orElseThrow();
     }
 
     /** Returns a run's row number. */

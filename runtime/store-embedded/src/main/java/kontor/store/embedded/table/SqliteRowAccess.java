@@ -18,7 +18,6 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.where.WaitAddress;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.RowMappers;
 import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +80,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public boolean isPending(String source, String id) throws SQLException {
-        return db.number("SELECT pending FROM k_message WHERE id = ? AND source = ?", id, source) > 0;
+        return tables.messages.isPending(source, id);
     }
 
     @Override
@@ -91,18 +90,16 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public RunRecord run(String id) throws SQLException {
-        return db.first(
-                        "SELECT " + RowMappers.RUN
-                                + " FROM k_run r JOIN k_message m ON m.position = r.message WHERE r.id = ?",
-                        row -> RowMappers.run(row, 1),
-                        id)
-                .orElseThrow();
+        return tables.runs.read(id);
     }
 
     @Override
     public @Nullable StepRecord step(String run, int index) throws SQLException {
         long row = tables.runs.row(run);
         var recent = tables.stepRows.get(row);
+        if (recent == null) {
+            tables.steps.catchUp(row);
+        }
         var step = recent == null ? RunSteps.readOne(db, row, index) : recent.get(index);
         return step == null ? null : step.parsed();
     }
@@ -165,8 +162,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public void addRuns(String source, String message, List<RunRecord> runs) throws SQLException {
-        long position = tables.messages.position(source, message);
-        tables.messages.markDispatched(position, tables.runs.nextRow(), runs.size());
+        long position = tables.messages.markDispatched(source, message, tables.runs.nextRow(), runs.size());
         insert(runs, position, null);
     }
 

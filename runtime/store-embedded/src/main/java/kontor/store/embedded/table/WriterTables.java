@@ -16,11 +16,12 @@ public final class WriterTables {
     public final SqlConnection db;
     final MessageTable messages;
     public final RunTable runs;
+    public final StepTable steps;
     final EntityTable entities;
     final Map<Integer, RowAccess.Head> heads = new HashMap<>();
     final Deflation deflation = new Deflation();
 
-    /** All steps of open runs that have begun lately, by their indexes. They are also in {@code k_step}. */
+    /** All steps of open runs that have begun lately, by their indexes. They are also rows of {@link #steps}. */
     final RecentRows<Long, NavigableMap<Integer, StepText>> stepRows =
             new RecentRows<>(steps -> RunSteps.size(steps.values()));
 
@@ -33,6 +34,7 @@ public final class WriterTables {
         this.db = db;
         this.messages = new MessageTable(db, shards);
         this.runs = new RunTable(db);
+        this.steps = new StepTable(db);
         this.entities = new EntityTable(db);
         this.lag = lag;
         this.vectors = new VectorTable(db, vectorListener);
@@ -48,6 +50,7 @@ public final class WriterTables {
         vectors.rollBackTo(savepoint);
         messages.load();
         runs.load();
+        steps.clear();
         entities.load();
         heads.clear();
         stepRows.clear();
