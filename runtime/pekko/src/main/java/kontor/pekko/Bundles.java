@@ -69,12 +69,11 @@ final class Bundles {
 
     /** Whether a node is another member that is up and can receive bundles. */
     boolean reaches(Address node) {
-        for (var member : cluster.state().getMembers()) {
-            if (member.address().equals(node)) {
-                return member.hasRole(ROLE) && member.status().equals(MemberStatus.up()) && !node.equals(self());
-            }
-        }
-        return false;
+        var member = Membership.memberAt(cluster.state(), node);
+        return member != null
+                && member.hasRole(ROLE)
+                && member.status().equals(MemberStatus.up())
+                && !node.equals(self());
     }
 
     /** Sends a message to all other members that can receive it. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Carries out the {@link EntityRouting} of one step on a node. It blocks the run's thread for the store, so that a new entity is decided
  * there, and not on a thread of the store.
  *
- * @param own the run's shard
+ * @param own the run's shard, or the entity's if the run is on another node
  */
 record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest request) implements EntityRouting.Host {
     /** The epoch of a single node. */
@@ -34,6 +34,19 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
 
     CompletionStage<EntityAnswer> elsewhere() {
         return new EntityRouting(this, request).elsewhere();
+    }
+
+    /** Takes a step that has arrived from another node. If its shard has moved on, the region forwards it. */
+    static CompletionStage<EntityAnswer> arrived(NodeContext node, EntityRequest request) {
+        var shard = node.localShards().of(node.shardOf(request.id())).getNow(null);
+        if (shard == null || !EntityRouting.mayCreate(request)) {
+            return askRegion(node, request);
+        }
+        var call = new EntityCall(node, node.models().get(), shard, request);
+        return CompletableFuture.completedStage(new EntityRouting(call, request))
+                .thenComposeAsync(
+                        routing -> routing.fromOutside(call.ownerOf(shard), () -> askRegion(node, request)),
+                        Thread::startVirtualThread);
     }
 
     @Override
@@ -103,16 +116,16 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
     @Override
     public CompletionStage<EntityAnswer> ask(EntityRequest step) {
         if (!node.settings().clustered()) {
-            return askRegion(step);
+            return askRegion(node, step);
         }
         int shard = node.shardOf(step.id());
         return node.traffic().send(shard, node.homes().of(shard), () -> {
             var peer = node.peers().of(shard);
-            return peer == null ? askRegion(step) : node.peers().step(peer, step);
+            return peer == null ? askRegion(node, step) : node.peers().step(peer, step);
         });
     }
 
-    private CompletionStage<EntityAnswer> askRegion(EntityRequest step) {
+    private static CompletionStage<EntityAnswer> askRegion(NodeContext node, EntityRequest step) {
         return AskPattern.<Routed, EntityAnswer>ask(
                 node.region(),
                 replyTo -> new Routed.Step(step, replyTo),

@@ -89,11 +89,7 @@ final class GradualAllocation implements ActorSystemDependentAllocationStrategy 
         var address = region.path().address().hasLocalScope()
                 ? cluster.selfAddress()
                 : region.path().address();
-        for (var member : cluster.state().getMembers()) {
-            if (member.address().equals(address)) {
-                return reports.phaseOf(member);
-            }
-        }
-        return Phase.UNREADY;
+        var member = Membership.memberAt(cluster.state(), address);
+        return member == null ? Phase.UNREADY : reports.phaseOf(member);
     }
 }

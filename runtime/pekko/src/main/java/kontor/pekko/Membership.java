@@ -17,6 +17,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
@@ -200,6 +201,16 @@ final class Membership {
         }
         members.addAll(others.values());
         return members;
+    }
+
+    /** Returns the member with an address, or null if there is none. */
+    static @Nullable Member memberAt(ClusterEvent.CurrentClusterState state, Address address) {
+        for (var member : state.getMembers()) {
+            if (member.address().equals(address)) {
+                return member;
+            }
+        }
+        return null;
     }
 
     private static String word(MemberStatus status) {

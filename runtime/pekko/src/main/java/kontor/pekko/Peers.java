@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -36,6 +37,7 @@ final class Peers {
     private final Homes homes;
     private final NodeReports reports;
     private final Duration stepPatience;
+    private final Function<EntityRequest, CompletionStage<EntityAnswer>> entities;
     private final Map<Long, CompletableFuture<PeerMessage>> unanswered = new ConcurrentHashMap<>();
 
     // A restarted node must not take an answer to its predecessor for one of its own.
@@ -49,7 +51,8 @@ final class Peers {
             LocalShards localShards,
             Homes homes,
             NodeReports reports,
-            Duration stepPatience) {
+            Duration stepPatience,
+            Function<EntityRequest, CompletionStage<EntityAnswer>> entities) {
         this.system = system;
         this.region = region;
         this.bundles = bundles;
@@ -57,6 +60,7 @@ final class Peers {
         this.homes = homes;
         this.reports = reports;
         this.stepPatience = stepPatience;
+        this.entities = entities;
     }
 
     // --- sending
@@ -148,14 +152,7 @@ final class Peers {
                                         system.scheduler())
                                 .thenApply(reply -> submitted(number, reply)));
             case PeerMessage.Step(var number, var request) ->
-                answer(
-                        sender,
-                        AskPattern.<Routed, EntityAnswer>ask(
-                                        region,
-                                        replyTo -> new Routed.Step(request, replyTo),
-                                        stepPatience.plus(OVERTIME),
-                                        system.scheduler())
-                                .thenApply(reply -> new PeerMessage.Stepped(number, reply)));
+                answer(sender, entities.apply(request).thenApply(reply -> new PeerMessage.Stepped(number, reply)));
             case PeerMessage.Submitted answer -> complete(answer.number(), answer);
             case PeerMessage.Stepped answer -> complete(answer.number(), answer);
             case PeerMessage.Command(var shard, var command) -> routeTo(shard).tell(new Routed.Command(shard, command));

@@ -231,7 +231,15 @@ public final class PekkoNode implements AutoCloseable {
         var homes = new Homes();
         var status = new NodeStatus(settings.shards(), meters);
         var bundles = new Bundles(system, model);
-        var peers = new Peers(system, region, bundles, localShards, homes, reports, settings.patience());
+        var peers = new Peers(
+                system,
+                region,
+                bundles,
+                localShards,
+                homes,
+                reports,
+                settings.patience(),
+                request -> context.thenCompose(node -> EntityCall.arrived(node, request)));
         bundles.listen(peers::receive);
         context.complete(new NodeContext(
                 system,

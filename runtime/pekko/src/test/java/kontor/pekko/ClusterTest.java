@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Member;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
@@ -106,6 +107,46 @@ class ClusterTest {
             assertThat(cluster.sum(CUPS, Cup::fills)).isEqualTo(sent.get());
             assertThat(cluster.sum(CUPS, Cup::echoes)).isEqualTo(sent.get());
         }
+    }
+
+    @Test
+    void runsCreateEntitiesOfAnotherNodeWithoutTheirActorsAndEachCountsOnce() {
+        try (var cluster = new LocalCluster()) {
+            int port = FreePorts.one();
+            var nodes = List.of(cluster.start(port, port), cluster.start(FreePorts.one(), port));
+            nodes.forEach(LocalCluster::awaitReady);
+            var first = nodes.getFirst();
+            FaultyNode.await(
+                    "an even share", () -> nodes.stream().allMatch(node -> shards(node) == LocalCluster.SHARDS / 2));
+            FaultyNode.await(
+                    "nodes that know each other's shards",
+                    () -> nodes.stream().allMatch(node -> knownShards(node) == LocalCluster.SHARDS));
+
+            LocalCluster.submitUntilAccepted(first.gateway(), Pantry.message("shelved", "jar", 24));
+            FaultyNode.await("the run has ended", () -> cluster.openRuns() == 0);
+
+            assertThat(shelves(cluster, 0, 24)).containsOnly(1);
+            assertThat(nodes).flatMap(node -> FaultyNode.actors(node)).noneMatch(actor -> actor.contains("shelf-"));
+
+            var contenders = IntStream.range(0, 12)
+                    .mapToObj(jar -> Pantry.message("shelved", "jar-" + jar, 48))
+                    .toList();
+            first.gateway()
+                    .submit(contenders, Duration.ZERO)
+                    .toCompletableFuture()
+                    .join();
+            FaultyNode.await("every run has ended", () -> cluster.openRuns() == 0);
+
+            assertThat(shelves(cluster, 0, 24)).containsOnly(13);
+            assertThat(shelves(cluster, 24, 48)).containsOnly(12);
+        }
+    }
+
+    private static List<Integer> shelves(LocalCluster cluster, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(shelf -> Futures.await(cluster.store().memory().entity("Jar", "shelf-" + shelf)))
+                .map(found -> found.orElseThrow().state().path("count").asInt())
+                .toList();
     }
 
     private static void join(Thread thread) {

@@ -119,6 +119,10 @@ final class FaultyNode implements AutoCloseable {
 
     /** Returns the names of the sharded actors that are in memory. */
     List<String> actors() {
+        return actors(node);
+    }
+
+    static List<String> actors(PekkoNode node) {
         var state = AskPattern.<ClusterShardingQuery, CurrentShardRegionState>ask(
                         ClusterSharding.get(node.system()).shardState(),
                         replyTo -> new GetShardRegionState(PekkoNode.KEY, replyTo),

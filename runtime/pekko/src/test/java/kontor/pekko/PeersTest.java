@@ -73,7 +73,15 @@ final class PeersTest {
                     Props.empty());
             var bundles = new Bundles(system, models);
             address = bundles.self();
-            peers = new Peers(system, region, bundles, new LocalShards(), homes, new NodeReports(), FaultyNode.TIMEOUT);
+            peers = new Peers(
+                    system,
+                    region,
+                    bundles,
+                    new LocalShards(),
+                    homes,
+                    new NodeReports(),
+                    FaultyNode.TIMEOUT,
+                    _ -> new CompletableFuture<>());
             bundles.listen(peers::receive);
         }
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kontor.kernel.entity.DirectCreate;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
@@ -16,8 +17,8 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a run's step to its entity. If the entity's shard is on this node and the step may create it, the run tries to append the first
- * event itself ({@link NewEntities}). Every other step goes to the entity's actor. Either way the write enters the log of the entity's shard.
+ * Takes a run's step to its entity. If the step may create it, the node that has the entity's shard tries to append the first
+ * event without an actor ({@link NewEntities}). Every other step goes to the entity's actor. Either way the write enters the log of the entity's shard.
  * The one exception is {@link DirectCreate} on a single node; docs/internals/log.md says what it gains.
  */
 @ApiStatus.Internal
@@ -85,12 +86,20 @@ public record EntityRouting(Host host, EntityRequest request) {
                             host::ask)
                     .whenComplete((_, _) -> end.run());
         }
-        return owner == null
-                ? host.ask(request)
-                : create(owner)
-                        .thenCompose(created -> created.map(answer ->
-                                        host.inTime(owner.incarnation().whenDurable(answer)))
-                                .orElseGet(() -> host.ask(request)));
+        return owner == null ? host.ask(request) : fromOutside(owner, () -> host.ask(request));
+    }
+
+    /** Calls an entity of this node for a run of another shard, which may be on another node. {@code actor} asks the entity's actor. */
+    public CompletionStage<EntityAnswer> fromOutside(Owner owner, Supplier<CompletionStage<EntityAnswer>> actor) {
+        return create(owner)
+                .thenCompose(created -> created.map(
+                                answer -> host.inTime(owner.incarnation().whenDurable(answer)))
+                        .orElseGet(actor));
+    }
+
+    /** Whether a step may create its entity without the actor. */
+    public static boolean mayCreate(EntityRequest request) {
+        return NewEntities.suits(request);
     }
 
     /** Completes with empty if the step is for the entity's actor, which also deals with a store that fails and with a deployment. */

@@ -25,7 +25,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run of the same node create an entity of this shard without starting the entity's actor, which costs more than the write.
+ * Lets a run create an entity of this shard without starting the entity's actor, which costs more than the write.
  * The run reserves the id, finds that the store lacks it, claims its unique values, and appends the first event to the shard's log. An actor that
  * starts in between cancels the reservation and takes the step, so an entity never has two writers. That includes the actor that is asked
  * about a claim, and releases it. Safe for all threads.
@@ -97,7 +97,7 @@ public final class NewEntities {
     }
 
     // An actor remembers retried steps.
-    private static boolean suits(EntityRequest request) {
+    static boolean suits(EntityRequest request) {
         return creates(request.command()) && request.first();
     }
 
