@@ -13,6 +13,9 @@ public final class MailAddress {
 
     /** Returns the address without surrounding spaces and invisible characters, with its accents normalized (NFC). */
     public static String clean(String address) {
+        if (isVisibleAscii(address)) {
+            return address;
+        }
         var visible = Normalizer.normalize(address, Normalizer.Form.NFC)
                 .codePoints()
                 .filter(c -> Character.getType(c) != Character.FORMAT && !Character.isISOControl(c))
@@ -26,6 +29,15 @@ public final class MailAddress {
             to--;
         }
         return visible.substring(from, to);
+    }
+
+    private static boolean isVisibleAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the form that all spellings of an address share: the clean address in lower case. */

@@ -192,6 +192,10 @@ final class NumberParser implements CellParser {
 
     private static @Nullable BigDecimal parsed(Amount amount, char mark) {
         var text = amount.figures();
+        if (isSimple(text, mark)) {
+            var number = new BigDecimal(text.replace(mark, '.'));
+            return amount.negative() ? number.negate() : number;
+        }
         var digits = new StringBuilder(amount.negative() ? "-" : "");
         int end = end(text, mark);
         if (!whole(text.substring(0, end), mark, digits)) {
@@ -203,6 +207,17 @@ final class NumberParser implements CellParser {
             digits.append(text, end, text.length());
         }
         return number(digits.toString());
+    }
+
+    // Digits with up to three decimals, as most numbers are, need none of the patterns.
+    private static boolean isSimple(String text, char mark) {
+        int at = text.indexOf(mark);
+        return at < 0
+                ? !text.isEmpty() && isPlain(text)
+                : at > 0
+                        && text.length() - at <= 4
+                        && isPlain(text.substring(0, at))
+                        && isPlain(text.substring(at + 1));
     }
 
     // Returns the index at which the decimals or the exponent begin.

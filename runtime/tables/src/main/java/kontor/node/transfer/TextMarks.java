@@ -9,9 +9,11 @@ final class TextMarks {
     /** A postal code, an article's or a telephone number, a date; not {@code '90s} or {@code 't Hooft}. */
     private static final String DIGITS = "([+(-]?\\d[\\d ().,/:+-]*|\\d[\\dA-Z.,/+-]*)";
 
+    private static final String APOSTROPHES = "'’‘`´";
+
     private static final String BLANK = "[\\t\\u200b-\\u200f\\u202a-\\u202e\\u2060\\ufeff]";
 
-    private static final Pattern MARKED = Pattern.compile("['’‘`´]" + DIGITS + "['’]?"
+    private static final Pattern MARKED = Pattern.compile("[" + APOSTROPHES + "]" + DIGITS + "['’]?"
             + "|" + BLANK + "+" + DIGITS + BLANK + "*"
             + "|" + DIGITS + BLANK + "+"
             + "|=\"([^\"]*)\"|=T\\(\"([^\"]*)\"\\)");
@@ -20,9 +22,7 @@ final class TextMarks {
 
     /** Returns the text inside the marks, or the cell itself if it has none. */
     static String without(String cell) {
-        if (cell.length() < 2
-                || cell.length() > MAX_LENGTH
-                || (isPlain(cell.charAt(0)) && isPlain(cell.charAt(cell.length() - 1)))) {
+        if (cell.length() < 2 || cell.length() > MAX_LENGTH || !mayBeMarked(cell)) {
             return cell;
         }
         var found = MARKED.matcher(cell);
@@ -36,7 +36,16 @@ final class TextMarks {
         return cell;
     }
 
-    private static boolean isPlain(char character) {
-        return Character.isLetterOrDigit(character);
+    // Most cells, such as telephone numbers and negative amounts, are spared the pattern.
+    private static boolean mayBeMarked(String cell) {
+        char first = cell.charAt(0);
+        return first == '='
+                || APOSTROPHES.indexOf(first) >= 0
+                || mayBeBlank(first)
+                || mayBeBlank(cell.charAt(cell.length() - 1));
+    }
+
+    private static boolean mayBeBlank(char character) {
+        return character == '\t' || Character.getType(character) == Character.FORMAT;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,24 @@ class NumberParserTest {
             var cell = NumberParser.written(new BigDecimal(number), mark);
             var parser = settled(null, Questions.NOBODY, cell);
             assertThat(parser.parse(cell).decimalValue()).isEqualTo(new BigDecimal(number));
+        }
+    }
+
+    @Test
+    void aNumberMeansTheSameWithAndWithoutAnExponentOfZero() {
+        var random = new Random(53);
+        for (int i = 0; i < 5_000; i++) {
+            char mark = random.nextBoolean() ? '.' : ',';
+            var decimals = Integer.toString(random.nextInt(1_000, 2_000)).substring(random.nextInt(1, 4));
+            var cell = (random.nextBoolean() ? "-" : "")
+                    + "0".repeat(random.nextInt(2))
+                    + random.nextInt(100_000)
+                    + (random.nextBoolean() ? "" : mark + decimals);
+
+            assertThat(NumberParser.parsed(cell, mark))
+                    .as(cell)
+                    .isNotNull()
+                    .isEqualTo(NumberParser.parsed(cell + "e0", mark));
         }
     }
 }
