@@ -15,6 +15,7 @@ import kontor.harness.report.Text;
 /** {@code growth}: how {@code track} and other figures change with keys, rows, sleeping runs and connections. */
 record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
     private static final long USUAL_SIZE = 100_000;
+    private static final long FEWEST_FIRST_UPDATES = 1_000;
     private static final List<Long> CONNECTIONS = List.of(1L, 4L, 16L, 64L, 256L, 1024L);
     private static final String TRACK = "track: requests a second";
 
@@ -71,12 +72,24 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
                 driver.send("creating " + label.apply(size), Load.counted(session.options.connections(), size - first));
             }
             lineup.all().forEach(Meter::settle);
+            firstUpdates(first, size);
             known = size;
             var drivers = Requests.trackers(session, lineup, Requests.keys(size));
             saturate(drivers, label.apply(size));
             drivers.forEach(Driver::check);
         }
         plot("keys", new Plot(TRACK, "keys", Figure.RATE), sizes, label);
+    }
+
+    // An entity's actor starts with its first update. Each round takes keys of its own.
+    private void firstUpdates(long first, long size) {
+        long perRound = (size - first) / session.options.rounds();
+        if (perRound >= FEWEST_FIRST_UPDATES) {
+            var drivers = Requests.trackers(session, lineup, number -> first + number);
+            var load = Load.counted(session.options.connections(), perRound);
+            Driver.inTurns(drivers, table, "first update among " + Text.count(size, "key"), load);
+            drivers.forEach(Driver::check);
+        }
     }
 
     private void rows() {
