@@ -1,6 +1,7 @@
 package kontor.kernel.personal;
 
 import java.time.Instant;
+import java.util.List;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
@@ -41,6 +42,19 @@ public final class Persons {
 
     public static boolean isReference(String person) {
         return person.indexOf('/') >= 0;
+    }
+
+    /**
+     * Returns the persons of entities that belong to each other, and so to nobody else: each of them counts as a person. The result is
+     * empty unless {@code next} is among the references that have been followed so far.
+     */
+    @ApiStatus.Internal
+    public static List<String> inCycle(List<String> followed, String next) {
+        return followed.stream()
+                .dropWhile(reference -> !reference.equals(next))
+                .map(reference -> reference.split("/", 2))
+                .map(parts -> of(parts[0], parts[1]))
+                .toList();
     }
 
     static String anonymous(Message message) {

@@ -4,6 +4,7 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,9 @@ final class EntitySealer {
     /** By reference, the persons that a transaction gives to an entity which it may not have written yet. */
     private final Map<String, List<String>> expected = new HashMap<>();
 
+    /** The references that are being resolved, from the outermost. */
+    private final List<String> followed = new ArrayList<>();
+
     EntitySealer(Seals seals, Model model, Queries store) {
         this.seals = seals;
         this.model = model;
@@ -64,12 +68,8 @@ final class EntitySealer {
     Set<String> keysOf(Collection<String> persons) {
         var names = new TreeSet<String>();
         for (var person : persons) {
-            var owners = expected.get(person);
-            if (owners != null) {
-                names.addAll(keysOf(owners));
-            } else if (Persons.isReference(person)) {
-                var parts = person.split("/", 2);
-                names.addAll(keysOf(model.noun(parts[0]), parts[1]));
+            if (Persons.isReference(person)) {
+                names.addAll(keysBehind(person));
             } else {
                 names.add(
                         Persons.isAnonymous(person)
@@ -78,6 +78,21 @@ final class EntitySealer {
             }
         }
         return names;
+    }
+
+    private Set<String> keysBehind(String reference) {
+        var cycle = Persons.inCycle(followed, reference);
+        if (!cycle.isEmpty()) {
+            return keysOf(cycle);
+        }
+        followed.add(reference);
+        try {
+            var owners = expected.get(reference);
+            var parts = reference.split("/", 2);
+            return owners == null ? keysOf(model.noun(parts[0]), parts[1]) : keysOf(owners);
+        } finally {
+            followed.removeLast();
+        }
     }
 
     /** Returns the keys of the persons that a stored message has values of, or is about. */

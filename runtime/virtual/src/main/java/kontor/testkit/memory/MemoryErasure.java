@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -71,9 +72,18 @@ final class MemoryErasure {
     }
 
     boolean isForgotten(String person) {
+        return isForgotten(person, List.of());
+    }
+
+    private boolean isForgotten(String person, List<String> followed) {
         if (!Persons.isReference(person)) {
             return forgotten.contains(person);
         }
+        var cycle = Persons.inCycle(followed, person);
+        if (!cycle.isEmpty()) {
+            return anyForgotten(cycle);
+        }
+        var further = Stream.concat(followed.stream(), Stream.of(person)).toList();
         var parts = person.split("/", 2);
         var noun = model.noun(parts[0]);
         var layout = data.ofNoun(parts[0]);
@@ -85,8 +95,8 @@ final class MemoryErasure {
                 ? row.history.stream()
                         .flatMap(event ->
                                 event.cause() == null ? List.<String>of().stream() : event.cause().persons().stream())
-                        .anyMatch(other -> !other.equals(person) && isForgotten(other))
-                : anyForgotten(layout.linked(row.state.state()));
+                        .anyMatch(other -> !other.equals(person) && isForgotten(other, further))
+                : layout.linked(row.state.state()).stream().anyMatch(owner -> isForgotten(owner, further));
     }
 
     private boolean anyForgotten(Collection<String> persons) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -150,7 +151,7 @@ final class WrittenFiles {
         var gained = owned(layout, after);
         gained.removeAll(owned(layout, before));
         for (var one : gained) {
-            if (!reserve(one.file, one.person)) {
+            if (!reserve(one.file, one.person, new HashSet<>())) {
                 return new EntityAnswer.Refused(
                         Code.FILE_OF_OTHER_PERSON.id(),
                         noun.name() + " '" + id + "': " + one.file
@@ -162,10 +163,11 @@ final class WrittenFiles {
         return null;
     }
 
-    private boolean reserve(String file, String person) {
+    // Entities may belong to each other.
+    private boolean reserve(String file, String person, Set<String> followed) {
         var behind = owners.get(person);
-        if (behind != null) {
-            return behind.stream().anyMatch(owner -> reserve(file, owner));
+        if (behind != null && followed.add(person)) {
+            return behind.stream().anyMatch(owner -> reserve(file, owner, followed));
         }
         return host.await(host.store().reserveFile(file, person)) && reserved.add(new Owned(file, person));
     }
