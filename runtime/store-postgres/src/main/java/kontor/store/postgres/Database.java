@@ -2,8 +2,10 @@ package kontor.store.postgres;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +31,11 @@ final class Database implements AutoCloseable {
             + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
             + " SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
 
+    /** The purpose of the pool for reads. It needs a second connection, so that one slow read does not stop the others. */
+    static final String READS = "reads";
+
     private static final int MOST_STALLS = 3;
+    private static final Duration IDLE_CONNECTION = Duration.ofMinutes(1);
 
     private final PostgresSettings settings;
     private final HikariDataSource pool;
@@ -49,21 +55,25 @@ final class Database implements AutoCloseable {
     Database(PostgresSettings settings, String purpose, int connections, CommitMarks marks) {
         this.marks = marks;
         this.settings = settings;
-        var connector = new Connector(settings);
         try {
-            connector.getConnection().close();
+            new Connector(settings).getConnection().close();
         } catch (SQLException e) {
             throw Failures.of(e, settings);
         }
         var config = new HikariConfig();
         config.setPoolName("kontor-postgres-" + purpose);
-        config.setDataSource(connector);
+        var started = new CompletableFuture<HikariPoolMXBean>();
+        int essential = purpose.equals(READS) ? 2 : 1;
+        config.setDataSource(new SparingConnector(
+                settings, () -> !started.isDone() || started.resultNow().getTotalConnections() < essential));
+        config.setIdleTimeout(IDLE_CONNECTION.toMillis());
         config.setMaximumPoolSize(connections);
         config.setMinimumIdle(1);
         config.setConnectionTimeout(settings.timeout().toMillis());
         config.setValidationTimeout(settings.timeout().toMillis() / 2);
         config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);
+        started.complete(pool.getHikariPoolMXBean());
     }
 
     PostgresSettings settings() {

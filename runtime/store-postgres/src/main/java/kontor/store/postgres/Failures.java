@@ -24,6 +24,8 @@ final class Failures {
     /** The server has rolled back a transaction whose next statement did not arrive in time, and has ended the session. */
     static final String IDLE_TOO_LONG = "25P03";
 
+    static final String TOO_MANY_CONNECTIONS = "53300";
+
     private Failures() {}
 
     static KontorException of(SQLException failure, PostgresSettings settings) {
@@ -33,13 +35,7 @@ final class Failures {
         var server = "PostgreSQL at " + settings.url();
         var code = code(state(cause), said.toLowerCase(Locale.ROOT));
         var text = switch (code) {
-            case POSTGRES_UNREACHABLE ->
-                isLocked(cause)
-                        ? "another session of " + server + " holds a lock (" + said + "); pg_stat_activity shows which"
-                        : server + " is not reachable (" + said + "); check that it runs, and the URL"
-                                + (settings.url().hosts().size() > 1
-                                        ? ". One of its hosts must be the primary: standbys are passed over"
-                                        : "");
+            case POSTGRES_UNREACHABLE -> unreachable(cause, server, said, settings);
             case SCHEMA_OF_ANOTHER ->
                 settings.place() + " cannot be used (" + said
                         + "); check KONTOR_POSTGRES_URL, and give each cluster its own KONTOR_POSTGRES_SCHEMA";
@@ -66,6 +62,20 @@ final class Failures {
             default -> server + " has refused a statement (" + state(cause) + ", " + said + ")";
         };
         return new KontorException(code, text, failure);
+    }
+
+    private static String unreachable(SQLException cause, String server, String said, PostgresSettings settings) {
+        if (isLocked(cause)) {
+            return "another session of " + server + " holds a lock (" + said + "); pg_stat_activity shows which";
+        }
+        if (state(cause).equals(TOO_MANY_CONNECTIONS)) {
+            return server + " has no free connection (" + said
+                    + "); raise max_connections or the role's CONNECTION LIMIT";
+        }
+        return server + " is not reachable (" + said + "); check that it runs, and the URL"
+                + (settings.url().hosts().size() > 1
+                        ? ". One of its hosts must be the primary: standbys are passed over"
+                        : "");
     }
 
     static String state(SQLException failure) {
@@ -116,7 +126,7 @@ final class Failures {
             case "53100" -> Code.DISK_FULL;
             case "57014" -> Code.READ_TOO_SLOW;
             case "54000" -> Code.WRITE_TOO_LARGE;
-            case "53300", IDLE_TOO_LONG, "55P03", "40P01" -> Code.POSTGRES_UNREACHABLE;
+            case TOO_MANY_CONNECTIONS, IDLE_TOO_LONG, "55P03", "40P01" -> Code.POSTGRES_UNREACHABLE;
             default -> {
                 if (!state.startsWith("08") && !state.startsWith("57P")) {
                     yield Code.STORE_FAILED;

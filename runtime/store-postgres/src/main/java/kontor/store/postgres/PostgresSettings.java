@@ -15,8 +15,8 @@ import kontor.sdk.spi.Code;
  */
 record PostgresSettings(
         PostgresUrl url, String schema, int connections, int writers, Duration timeout, long queueBytes) {
-    /** The connections of a node beside its pool for reads: the first writer's, the roster's, and those for persons' keys. */
-    static final int OTHER_CONNECTIONS = 2 + PostgresKeys.CONNECTIONS;
+    /** The connections of a node beside those for reads and writers: the roster's, and those for persons' keys. */
+    static final int OTHER_CONNECTIONS = 1 + PostgresKeys.CONNECTIONS;
 
     private static final int MOST_WRITERS = 64;
 

@@ -12,7 +12,6 @@ import kontor.kernel.port.Write;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** A node's writes of shards: a queue, and the {@link Writer}s that empty it. They open further connections only while they work side by side. */
 final class PostgresWrites implements ShardWrites, AutoCloseable {
@@ -27,14 +26,7 @@ final class PostgresWrites implements ShardWrites, AutoCloseable {
 
     PostgresWrites(Reads reads, Catalog nouns, Tables.Marker store, Figures figures) {
         var settings = reads.database().settings();
-        int writers = reads.database().read(session -> new ServerChecks(session, settings).writersWithinLimits());
-        if (writers < settings.writers()) {
-            LoggerFactory.getLogger(PostgresWrites.class)
-                    .info(
-                            "this node uses {} of its {} writers, because PostgreSQL has no more connections to spare",
-                            writers,
-                            settings.writers());
-        }
+        int writers = settings.writers();
         this.database =
                 new Database(settings, "writer", writers, reads.database().marks());
         this.epochs = new Epochs(database.marks()::lose);

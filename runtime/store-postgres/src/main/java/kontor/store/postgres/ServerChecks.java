@@ -141,7 +141,7 @@ final class ServerChecks {
                     Diagnosis.note(CHECK, "autovacuum is off: the tables grow and slow down", "set autovacuum = on"));
         }
         int free = freeConnections();
-        int needed = settings.connections() + PostgresSettings.OTHER_CONNECTIONS;
+        int needed = settings.connections() + settings.writers() + PostgresSettings.OTHER_CONNECTIONS;
         if (free < needed && !Connector.isPooled(session.connection())) {
             checks.add(Diagnosis.note(
                     CHECK,
@@ -150,16 +150,7 @@ final class ServerChecks {
         }
     }
 
-    /** Returns the configured number of writers, or fewer if their connections would be missing elsewhere. A pooler makes clients wait instead. */
-    int writersWithinLimits() throws SQLException {
-        if (Connector.isPooled(session.connection())) {
-            return settings.writers();
-        }
-        int spare = freeConnections() - settings.connections() - PostgresSettings.OTHER_CONNECTIONS;
-        return Math.clamp(1L + spare, 1, settings.writers());
-    }
-
-    private int freeConnections() throws SQLException {
+    int freeConnections() throws SQLException {
         return Integer.parseInt(value("""
                 SELECT least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
                     - (SELECT sum(numbackends) FROM pg_stat_database),

@@ -15,12 +15,9 @@ import kontor.kernel.model.Json;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.testkit.contract.StoreFixtures;
-import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The writers of one node side by side, on a real server. */
 @Tag("slow")
@@ -134,20 +131,6 @@ final class SeveralWritersTest {
                             .containsExactlyElementsOf(IntStream.rangeClosed(1, records)
                                     .mapToObj(n -> shard + "-" + n)
                                     .toList()));
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"5, 1", "21, 1", "23, 3", "-1, 4"})
-    void furtherWritersTakeOnlyTheConnectionsThatTheRoleCanSpare(int limit, int writers) throws SQLException {
-        var role = "limited_" + settings.schema();
-        Schemas.admin("postgres", "CREATE ROLE " + role + " LOGIN PASSWORD 'p' CONNECTION LIMIT " + limit);
-        var limited = PostgresSettings.of(
-                Schemas.url(role, "p", PostgresServer.shared().port(), Schemas.DATABASE), settings.schema());
-
-        try (var connection = new Connector(limited).getConnection()) {
-            assertThat(new ServerChecks(new Session(connection, limited.schema()), limited).writersWithinLimits())
-                    .isEqualTo(writers);
         }
     }
 }

@@ -1,0 +1,62 @@
+package kontor.store.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.stream.IntStream;
+import kontor.kernel.port.Futures;
+import kontor.testkit.postgres.PostgresServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The pools of a role that may open fewer connections than they could use. */
+@Tag("slow")
+@Timeout(120)
+final class ConnectionLimitTest {
+    private static PostgresSettings limitedTo(int connections) {
+        var schema = Schemas.fresh().schema();
+        var role = "limited_" + schema;
+        Schemas.admin("postgres", "CREATE ROLE " + role + " LOGIN PASSWORD 'p' CONNECTION LIMIT " + connections);
+        return PostgresSettings.of(
+                Schemas.url(role, "p", PostgresServer.shared().port(), Schemas.DATABASE), schema);
+    }
+
+    /** Returns the number of connections that have served a burst of slow reads. */
+    private static long connectionsOfBurst(Database database) {
+        var reads = IntStream.range(0, 20)
+                .mapToObj(_ -> Database.async(() -> database.read(
+                        session -> session.query("SELECT pg_backend_pid() FROM pg_sleep(0.2)", row -> row.getInt(1)))))
+                .toList();
+        return reads.stream().map(Futures::await).distinct().count();
+    }
+
+    @Test
+    void aBurstOfReadsLeavesAnotherNodeTheConnectionsThatItNeeds() {
+        var settings = limitedTo(9);
+        try (var greedy = new Database(settings, Database.READS, 10)) {
+            assertThat(connectionsOfBurst(greedy)).isBetween(2L, 9L - SparingConnector.RESERVE);
+
+            try (var writer = new Database(settings, "writer", 4);
+                    var reads = new Database(settings, Database.READS, 10)) {
+                assertThat(connectionsOfBurst(writer)).isOne();
+                assertThat(connectionsOfBurst(reads)).isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
+    void aPoolGrowsWhileThereAreConnectionsToSpare() {
+        try (var writer = new Database(limitedTo(20), "writer", 4)) {
+            assertThat(connectionsOfBurst(writer)).isBetween(2L, 4L);
+        }
+    }
+
+    @Test
+    void aRoleWithoutAFreeConnectionIsToldWhatToRaise() {
+        var settings = limitedTo(0);
+
+        assertThatThrownBy(() -> new Database(settings, Database.READS, 10))
+                .hasMessageContainingAll("has no free connection", "CONNECTION LIMIT");
+    }
+}
