@@ -1,13 +1,20 @@
 package kontor.pekko;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.pekko.NodeReports.Phase;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.sharding.ShardCoordinator;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ActorSystemDependentAllocationStrategy;
+import org.apache.pekko.util.Version;
+import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.IndexedSeq;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Set;
@@ -67,11 +74,40 @@ final class GradualAllocation implements ActorSystemDependentAllocationStrategy 
             return Future.successful(first(Math.ceilDiv(shards, LEAVING_DIVISOR) - moving.size(), staying));
         }
         int most = reports.isAnyBusy() ? Math.ceilDiv(shards, JOINING_DIVISOR) : shards;
+        var forNewer = reports.isAnyBusy() && moving.isEmpty() ? forNewestVersion(ready) : List.<String>of();
+        if (!forNewer.isEmpty()) {
+            return Future.successful(first(most, forNewer.stream()));
+        }
         return leastShards
                 .rebalance(ready, moving)
                 .map(
                         chosen -> first(most, CollectionConverters.asJava(chosen).stream()),
                         cluster.system().dispatcher());
+    }
+
+    /**
+     * Returns shards of the fullest node of an older application version, while a node of the newest has less than its share. Pekko moves
+     * none during such a deployment, so the new node would still be cold when the next one stops. It places them on the newest version.
+     */
+    private List<String> forNewestVersion(Map<ActorRef, IndexedSeq<String>> ready) {
+        var byVersion = new TreeMap<Version, List<IndexedSeq<String>>>();
+        CollectionConverters.asJava(ready).forEach((region, own) -> {
+            var member = memberOf(region);
+            if (member != null) {
+                byVersion
+                        .computeIfAbsent(member.appVersion(), _ -> new ArrayList<>())
+                        .add(own);
+            }
+        });
+        var newest = byVersion.pollLastEntry();
+        if (newest == null || newest.getValue().stream().allMatch(own -> own.size() >= shards / ready.size())) {
+            return List.of();
+        }
+        return byVersion.values().stream()
+                .flatMap(List::stream)
+                .max(Comparator.comparingInt(IndexedSeq::size))
+                .<List<String>>map(CollectionConverters::asJava)
+                .orElse(List.of());
     }
 
     private static Set<String> first(int count, Stream<String> shards) {
@@ -86,10 +122,14 @@ final class GradualAllocation implements ActorSystemDependentAllocationStrategy 
     }
 
     private Phase phaseOf(ActorRef region) {
+        var member = memberOf(region);
+        return member == null ? Phase.UNREADY : reports.phaseOf(member);
+    }
+
+    private @Nullable Member memberOf(ActorRef region) {
         var address = region.path().address().hasLocalScope()
                 ? cluster.selfAddress()
                 : region.path().address();
-        var member = Membership.memberAt(cluster.state(), address);
-        return member == null ? Phase.UNREADY : reports.phaseOf(member);
+        return Membership.memberAt(cluster.state(), address);
     }
 }

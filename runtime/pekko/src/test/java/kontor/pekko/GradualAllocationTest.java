@@ -24,7 +24,7 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.FutureConverters;
 
-/** The coordinator's decisions for two real members, of which the older has all 128 shards. */
+/** The coordinator's decisions for real members, of which the oldest begins with all 128 shards. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class GradualAllocationTest {
@@ -33,6 +33,7 @@ final class GradualAllocationTest {
     private final int seed = FreePorts.one();
     private final Joining older = LocalCluster.member(seed, seed);
     private final Joining newer = LocalCluster.member(FreePorts.one(), seed);
+    private final Joining upgraded = LocalCluster.member(FreePorts.one(), seed, "2.0.0");
     private final NodeReports reports = new NodeReports();
     private final GradualAllocation allocation = new GradualAllocation(system(older), SHARDS, reports);
 
@@ -52,16 +53,17 @@ final class GradualAllocationTest {
     void start() {
         allocation.start(system(older));
         FaultyNode.await(
-                "two members that are up",
+                "three members that are up",
                 () -> Cluster.get(system(older))
                                 .state()
                                 .members()
                                 .count(member -> member.status().equals(MemberStatus.up()))
-                        == 2);
+                        == 3);
     }
 
     @AfterAll
     void stop() {
+        upgraded.close();
         newer.close();
         older.close();
     }
@@ -126,5 +128,34 @@ final class GradualAllocationTest {
         report(Phase.LEAVING, Phase.UNREADY, true);
 
         assertThat(moves()).isEmpty();
+    }
+
+    @Test
+    void aNodeOfANewerApplicationVersionGetsItsShareOneShardAtATimeOnlyWhileTheClusterIsBusy() {
+        reports.put(address(upgraded), new PeerMessage.Report(Phase.READY, false));
+        report(Phase.READY, Phase.READY, true);
+        assertThat(movesToUpgraded(0)).hasSize(1);
+        assertThat(movesToUpgraded(SHARDS / 2 - 1)).hasSize(1);
+        assertThat(movesToUpgraded(SHARDS / 2)).isEmpty();
+        assertThat(got(allocation.allocateShard(region(older), "0", besideUpgraded(SHARDS / 2))))
+                .isEqualTo(region(upgraded));
+
+        report(Phase.READY, Phase.READY, false);
+        assertThat(movesToUpgraded(0)).isEmpty();
+    }
+
+    private scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> besideUpgraded(int itsShards) {
+        var all = IntStream.range(0, SHARDS).mapToObj(Integer::toString).toList();
+        return scala.collection.immutable.Map.from(CollectionConverters.asScala(Map.of(
+                region(upgraded),
+                CollectionConverters.asScala(all.subList(0, itsShards)).toIndexedSeq(),
+                region(older),
+                CollectionConverters.asScala(all.subList(itsShards, SHARDS)).toIndexedSeq())));
+    }
+
+    private Set<String> movesToUpgraded(int itsShards) {
+        return CollectionConverters.asJava(got(allocation.rebalance(
+                besideUpgraded(itsShards),
+                CollectionConverters.asScala(List.<String>of()).toSet())));
     }
 }

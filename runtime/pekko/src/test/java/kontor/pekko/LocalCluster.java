@@ -73,6 +73,10 @@ final class LocalCluster implements AutoCloseable {
 
     /** A member of this version that hosts no shards. */
     static Joining member(int port, int seed) {
+        return member(port, seed, "1.0.0");
+    }
+
+    static Joining member(int port, int seed, String appVersion) {
         var patience = FaultyNode.TIMEOUT;
         var joining = new Joining(
                 null,
@@ -83,7 +87,7 @@ final class LocalCluster implements AutoCloseable {
                         "127.0.0.1",
                         List.of("127.0.0.1:" + seed),
                         null,
-                        "1.0.0",
+                        appVersion,
                         "memory",
                         patience),
                 Map.of());

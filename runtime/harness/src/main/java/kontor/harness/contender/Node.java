@@ -3,6 +3,7 @@ package kontor.harness.contender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.harness.load.Http;
@@ -28,7 +29,7 @@ public final class Node implements AutoCloseable {
     public Node(Build build, List<Path> businesses, Path folder, Map<String, String> environment) {
         this.build = build;
         this.folder = folder;
-        this.environment = environment;
+        this.environment = new HashMap<>(environment);
         arguments.addAll(List.of("--data", folder.resolve("data").toString()));
         arguments.addAll(List.of("--port", Integer.toString(http.address().getPort())));
         businesses.forEach(jar -> arguments.addAll(List.of("--business", jar.toString())));
@@ -78,6 +79,11 @@ public final class Node implements AutoCloseable {
     /** Makes it another build from its next start on. */
     public void install(Build next) {
         build = next;
+    }
+
+    /** Gives it a version of the application from its next start on. */
+    public void label(String appVersion) {
+        environment.put("KONTOR_APP_VERSION", appVersion);
     }
 
     /** Starts it after it has ended, and waits until it is ready. */

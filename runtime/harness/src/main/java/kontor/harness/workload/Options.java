@@ -21,6 +21,7 @@ public final class Options {
     private static final int USUAL_ROUNDS = 3;
     private static final int USUAL_CONNECTIONS = 64;
     private static final double USUAL_WARM_UP = 60;
+    private static final double USUAL_PAUSE = 30;
     private static final long LARGEST_SIZE = 100_000_000;
 
     enum Peer {
@@ -144,7 +145,7 @@ public final class Options {
             paramLabel = "S",
             description =
                     "For rolling, the seconds from a node being ready until the next one is stopped; 30 by default.")
-    double pause = 30;
+    double pause = USUAL_PAUSE;
 
     @Option(
             names = "--upgrade",
@@ -296,6 +297,9 @@ public final class Options {
                         unless(
                                 !workloads.contains(Workload.SOAK) || (stores().size() == 1 && !hasSecondBuild()),
                                 "soak takes one store and one build"),
+                        unless(
+                                workloads.contains(Workload.ROLLING) || (pause == USUAL_PAUSE && !upgrade),
+                                "--pause and --upgrade are for rolling"),
                         unless(nodes.isEmpty() || peers.isEmpty(), "--nodes and --peer need a call each"),
                         unless(url == null || onlyTrack, "--url is for track and hot, not for " + workloads),
                         unless(

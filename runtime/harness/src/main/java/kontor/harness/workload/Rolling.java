@@ -19,7 +19,7 @@ import kontor.harness.system.Time;
 
 /**
  * {@code rolling}: a cluster serves {@code track} while its nodes are restarted one after the other, the oldest first. As in a deployment,
- * the balancer stops sending to a node before that is asked to stop, and resumes when it is ready.
+ * the balancer stops sending to a node before that is asked to stop, and resumes when it is ready with a higher version of the application.
  */
 final class Rolling {
     private static final int USUAL_NODES = 2;
@@ -33,6 +33,7 @@ final class Rolling {
     private final Session session;
     private final Table table;
     private final Map<String, Plot> plots = new LinkedHashMap<>();
+    private int deployments;
 
     private Rolling(Session session, Table table) {
         this.session = session;
@@ -101,7 +102,9 @@ final class Rolling {
     private void restartAll(Kontor cluster, Balancer balancer) {
         try (balancer) {
             Time.pause(session.options.round());
+            var version = ++deployments + ".0.0";
             for (var node : cluster.nodes()) {
+                node.label(version);
                 var address = node.http().address();
                 balancer.use(cluster.addresses().stream()
                         .filter(other -> !other.equals(address))
