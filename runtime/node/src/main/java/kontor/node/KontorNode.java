@@ -310,6 +310,7 @@ public final class KontorNode implements AutoCloseable {
             return;
         }
         closed = true;
+        announceStop();
         LOG.info("stopping: no more messages are accepted");
         ingress.close();
         keys.close();
@@ -337,5 +338,15 @@ public final class KontorNode implements AutoCloseable {
         store.close();
         ownership.close();
         LOG.info("stopped");
+    }
+
+    private void announceStop() {
+        try {
+            if (!lost().toCompletableFuture().isDone()) {
+                pekko.announceStop();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -40,6 +40,7 @@ final class LocalGateway implements Gateway {
     private final ShardClient shards;
     private final FlowQueries flow;
     private final ClockWatch clock;
+    private volatile boolean isStopping;
 
     LocalGateway(NodeContext node, Membership membership, @Nullable ShardProbe probe, ClockWatch clock) {
         this.clock = clock;
@@ -214,7 +215,12 @@ final class LocalGateway implements Gateway {
     public Map<String, String> notReady() {
         var problems = notWorking();
         put(problems, "clock", clock.trouble());
+        put(problems, "node", isStopping ? "it is about to stop" : null);
         return problems;
+    }
+
+    void announceStop() {
+        isStopping = true;
     }
 
     /** Returns the reasons for not being ready that a start waits for. */

@@ -48,7 +48,7 @@ final class NodeReporter {
      */
     void handOver() throws InterruptedException {
         // A coordinator of an earlier version would not move them.
-        if (!reports.isAnyBusy() || !Membership.allHave(node.system(), Bundles.ROLE) || !hasSuccessor()) {
+        if (!isBusyBesideOthers() || !Membership.allHave(node.system(), Bundles.ROLE)) {
             return;
         }
         LOG.info("handing over {} shards", node.status().shardsUp());
@@ -58,6 +58,11 @@ final class NodeReporter {
         while (node.status().shardsUp() > 0 && hasSuccessor() && System.nanoTime() - until < 0) {
             Thread.sleep(POLL);
         }
+    }
+
+    /** Whether the cluster is busy, and has another node that is ready. */
+    boolean isBusyBesideOthers() {
+        return reports.isAnyBusy() && hasSuccessor();
     }
 
     private boolean hasSuccessor() {

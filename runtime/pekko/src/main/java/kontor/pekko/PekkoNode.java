@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A running node: the actor system, its shards, and the gateway. */
@@ -47,6 +48,8 @@ public final class PekkoNode implements AutoCloseable {
     private static final Duration TAKEOVER = Duration.ofSeconds(30);
 
     private final Joining joining;
+    private static final Duration NOTICE_OF_STOP = Duration.ofSeconds(5);
+
     private final ActorSystem<Void> system;
     private final NodeContext context;
     private final Membership membership;
@@ -358,6 +361,18 @@ public final class PekkoNode implements AutoCloseable {
         }
         answers.values().removeIf(Futures::await);
         return List.copyOf(answers.keySet());
+    }
+
+    /**
+     * In a busy cluster, reports that this node is not ready, and goes on serving for five seconds. A load balancer can then stop sending
+     * to it before a request fails.
+     */
+    @ApiStatus.Internal
+    public void announceStop() throws InterruptedException {
+        if (reporter.isBusyBesideOthers()) {
+            gateway.announceStop();
+            Thread.sleep(NOTICE_OF_STOP);
+        }
     }
 
     /** Gives the shards to other nodes gradually if the cluster is busy, which takes up to 25 seconds. Call it before {@link #close}. */

@@ -96,6 +96,9 @@ class ClusterTest {
 
             var second = cluster.start(FreePorts.one(), port);
             FaultyNode.await("an even share", () -> shards(second) == LocalCluster.SHARDS / 2);
+            assertThat(second.gateway().notReady()).isEmpty();
+            second.announceStop();
+            assertThat(second.gateway().notReady()).containsEntry("node", "it is about to stop");
             second.handOver();
             assertThat(shards(second)).as("it has left no shard for the stop").isZero();
             second.close();
