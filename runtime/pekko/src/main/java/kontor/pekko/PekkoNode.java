@@ -25,6 +25,7 @@ import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -219,15 +220,7 @@ public final class PekkoNode implements AutoCloseable {
         Futures.await(stamps.resume(store));
         // The region and the context refer to each other. No actor is created before the first message.
         var context = new CompletableFuture<NodeContext>();
-        var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))
-                .withMessageExtractor(new Routed.Extractor(settings))
-                .withStopMessage(new Routed.Stop());
-        var region = ClusterSharding.get(system)
-                .init(
-                        settings.clustered()
-                                ? entity.withAllocationStrategy(
-                                        new GradualAllocation(system.classicSystem(), settings.shards(), reports))
-                                : entity);
+        var region = region(system, context, settings, reports);
         var all = new TreeMap<>(connectors);
         all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
         var localShards = new LocalShards();
@@ -269,6 +262,22 @@ public final class PekkoNode implements AutoCloseable {
                 new Guard(PlatformWorkers.SHARED),
                 pause));
         return context.join();
+    }
+
+    private static ActorRef<Routed> region(
+            ActorSystem<Void> system,
+            CompletableFuture<NodeContext> context,
+            NodeSettings settings,
+            NodeReports reports) {
+        var entity = Entity.of(KEY, entityContext -> ActorFactory.create(entityContext, context.join()))
+                .withMessageExtractor(new Routed.Extractor(settings))
+                .withStopMessage(new Routed.Stop());
+        return ClusterSharding.get(system)
+                .init(
+                        settings.clustered()
+                                ? entity.withAllocationStrategy(
+                                        new GradualAllocation(system.classicSystem(), settings.shards(), reports))
+                                : entity);
     }
 
     // Shard actors are started and kept running from outside: they have timers to fire and envelopes to resend.
