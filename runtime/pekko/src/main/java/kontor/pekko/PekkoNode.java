@@ -48,9 +48,9 @@ public final class PekkoNode implements AutoCloseable {
     /** How long runs give way to a takeover at most. */
     private static final Duration TAKEOVER = Duration.ofSeconds(30);
 
-    private final Joining joining;
     private static final Duration NOTICE_OF_STOP = Duration.ofSeconds(5);
 
+    private final Joining joining;
     private final ActorSystem<Void> system;
     private final NodeContext context;
     private final Membership membership;
