@@ -82,6 +82,7 @@ public final class HttpPort implements AutoCloseable {
     @Override
     public void close() {
         server.stop();
+        handler.release();
         watchdog.close();
     }
 }

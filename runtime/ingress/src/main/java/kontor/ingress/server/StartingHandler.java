@@ -27,6 +27,11 @@ public final class StartingHandler implements Filter {
         started = handler;
     }
 
+    /** Drops the handler. Helidon never cancels the timer of a stopped server, whose thread would keep the whole node in memory. */
+    public void release() {
+        started = null;
+    }
+
     @Override
     public void filter(FilterChain chain, RoutingRequest request, RoutingResponse response) {
         var handler = started;
