@@ -59,9 +59,10 @@
 
     <!-- The flags that the launcher gives a node; tests run with the same. -->
     <kontor.jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false</kontor.jvm.flags>
-    <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections.
+    <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections,
+         which the small code cache of C1 alone would cause every few seconds.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
+    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
     <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
     <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->

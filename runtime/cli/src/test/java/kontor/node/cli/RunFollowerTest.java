@@ -23,8 +23,8 @@ class RunFollowerTest {
             var line = new CommandRunner(node.url());
             for (int i = 0; i < JARS; i++) {
                 var jar = "{\"id\":\"top-%04d\",\"shelf\":\"top\",\"number\":%d,\"visits\":0}".formatted(i, i);
-                assertThat(line.call("send", "Jar.stored", jar, "--wait", "60").exit())
-                        .isZero();
+                var stored = line.call("send", "Jar.stored", jar, "--wait", "60");
+                assertThat(stored.exit()).as(stored.err()).isZero();
             }
             var sent = line.call("send", "Jar.dusted", "{\"shelf\":\"top\"}", "--json");
             var run = sent.item().at("/runs/0/id").asText();

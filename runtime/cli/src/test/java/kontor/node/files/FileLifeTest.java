@@ -210,11 +210,9 @@ final class FileLifeTest {
                 .isZero();
         assertThat(kontor("download", id, saved, "--url", stage.node().url()).err())
                 .contains("exists");
-        var again = visitor(stage)
-                .get("/files/"
-                        + kontor("upload", saved, "--url", stage.node().url())
-                                .out()
-                                .strip());
+        var uploaded = kontor("upload", saved, "--url", stage.node().url());
+        assertThat(uploaded.exit()).as(uploaded.err()).isZero();
+        var again = visitor(stage).get("/files/" + uploaded.out().strip());
         assertThat(again.header("Content-Type") + " " + new String(again.bytes(), UTF_8))
                 .isEqualTo("text/plain " + content);
     }

@@ -28,9 +28,13 @@ final class NodeProcess implements AutoCloseable {
     /** The packaged node. */
     static final Path JAR = ROOT.resolve("runtime/node/target/kontor-node.jar");
 
-    /** These processes are gone before the JVM's second compiler has paid off. */
-    static final List<String> FLAGS =
-            List.of("-Xmx512m", "-XX:MetaspaceSize=128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    /** These processes are gone before the JVM's second compiler has paid off. The sizes save full collections. */
+    static final List<String> FLAGS = List.of(
+            "-Xmx512m",
+            "-XX:MetaspaceSize=128m",
+            "-XX:ReservedCodeCacheSize=256m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1");
 
     private static final Duration START = Patience.LONG;
     private static final int RESTARTS = 3;

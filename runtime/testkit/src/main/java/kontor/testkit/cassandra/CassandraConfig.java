@@ -155,6 +155,7 @@ final class CassandraConfig {
                 "-Xms512m",
                 "-Xmx512m",
                 "-XX:MetaspaceSize=128m",
+                "-XX:ReservedCodeCacheSize=256m",
                 "-XX:+UseSerialGC",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote",
