@@ -16,12 +16,14 @@ public final class Logs {
 
     private Logs() {}
 
-    /** Switches the log to this format. */
+    /** Switches the log to this format, and hides a misleading warning. */
     public static void use(LogForm form) {
         // A program that embeds a node may use another logging backend.
-        if (form == LogForm.JSON && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            var root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-            if (root.getAppender(APPENDER) instanceof ConsoleAppender<ILoggingEvent> lines) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
+                && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
+                        instanceof ConsoleAppender<ILoggingEvent> lines) {
+            lines.addFilter(new HandoffWarningFilter());
+            if (form == LogForm.JSON) {
                 encode(lines, context);
             }
         }
