@@ -31,9 +31,6 @@ final class Database implements AutoCloseable {
             + " SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL statement_timeout = '30s';"
             + " SET LOCAL jit = off; SET LOCAL plan_cache_mode = force_custom_plan";
 
-    /** The purpose of the pool for reads. It needs a second connection, so that one slow read does not stop the others. */
-    static final String READS = "reads";
-
     private static final int MOST_STALLS = 3;
     private static final Duration IDLE_CONNECTION = Duration.ofMinutes(1);
 
@@ -53,6 +50,11 @@ final class Database implements AutoCloseable {
 
     /** Creates a pool that shares its marks with another, so that neither writes once a commit of the other is lost. */
     Database(PostgresSettings settings, String purpose, int connections, CommitMarks marks) {
+        this(settings, purpose, 1, connections, marks);
+    }
+
+    /** The first {@code essential} connections are opened even if the server has none to spare. */
+    private Database(PostgresSettings settings, String purpose, int essential, int connections, CommitMarks marks) {
         this.marks = marks;
         this.settings = settings;
         try {
@@ -63,7 +65,6 @@ final class Database implements AutoCloseable {
         var config = new HikariConfig();
         config.setPoolName("kontor-postgres-" + purpose);
         var started = new CompletableFuture<HikariPoolMXBean>();
-        int essential = purpose.equals(READS) ? 2 : 1;
         config.setDataSource(new SparingConnector(
                 settings, () -> !started.isDone() || started.resultNow().getTotalConnections() < essential));
         config.setIdleTimeout(IDLE_CONNECTION.toMillis());
@@ -74,6 +75,11 @@ final class Database implements AutoCloseable {
         config.setInitializationFailTimeout(-1);
         pool = new HikariDataSource(config);
         started.complete(pool.getHikariPoolMXBean());
+    }
+
+    /** Creates the pool for reads. It needs a second connection, so that one slow read does not stop the others. */
+    static Database forReads(PostgresSettings settings) {
+        return new Database(settings, "reads", 2, settings.connections(), new CommitMarks());
     }
 
     PostgresSettings settings() {

@@ -67,7 +67,7 @@ final class PostgresStore extends NodeStore {
     }
 
     private static PostgresStore connect(PostgresSettings settings, int shards, Meters meters, boolean mayChange) {
-        var database = new Database(settings, Database.READS, settings.connections());
+        var database = Database.forReads(settings);
         try {
             var marker = mayChange ? Tables.create(database, shards) : Tables.require(database, shards);
             if (mayChange) {

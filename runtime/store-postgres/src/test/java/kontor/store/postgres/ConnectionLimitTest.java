@@ -31,16 +31,25 @@ final class ConnectionLimitTest {
         return reads.stream().map(Futures::await).distinct().count();
     }
 
+    /** Repeats the burst until the pool has at least this size, which one burst may not reach on a slow machine, and then once more. */
+    private static long grow(Database database, int size) {
+        long connections;
+        do {
+            connections = connectionsOfBurst(database);
+        } while (connections < size);
+        return Math.max(connections, connectionsOfBurst(database));
+    }
+
     @Test
     void aBurstOfReadsLeavesAnotherNodeTheConnectionsThatItNeeds() {
         var settings = limitedTo(9);
-        try (var greedy = new Database(settings, Database.READS, 10)) {
-            assertThat(connectionsOfBurst(greedy)).isBetween(2L, 9L - SparingConnector.RESERVE);
+        try (var greedy = Database.forReads(settings)) {
+            assertThat(grow(greedy, 9 - SparingConnector.RESERVE)).isEqualTo(9 - SparingConnector.RESERVE);
 
             try (var writer = new Database(settings, "writer", 4);
-                    var reads = new Database(settings, Database.READS, 10)) {
+                    var reads = Database.forReads(settings)) {
                 assertThat(connectionsOfBurst(writer)).isOne();
-                assertThat(connectionsOfBurst(reads)).isEqualTo(2);
+                assertThat(grow(reads, 2)).isEqualTo(2);
             }
         }
     }
@@ -48,7 +57,7 @@ final class ConnectionLimitTest {
     @Test
     void aPoolGrowsWhileThereAreConnectionsToSpare() {
         try (var writer = new Database(limitedTo(20), "writer", 4)) {
-            assertThat(connectionsOfBurst(writer)).isBetween(2L, 4L);
+            assertThat(grow(writer, 4)).isEqualTo(4);
         }
     }
 
@@ -56,7 +65,7 @@ final class ConnectionLimitTest {
     void aRoleWithoutAFreeConnectionIsToldWhatToRaise() {
         var settings = limitedTo(0);
 
-        assertThatThrownBy(() -> new Database(settings, Database.READS, 10))
+        assertThatThrownBy(() -> Database.forReads(settings))
                 .hasMessageContainingAll("has no free connection", "CONNECTION LIMIT");
     }
 }
