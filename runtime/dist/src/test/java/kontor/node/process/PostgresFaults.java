@@ -70,6 +70,13 @@ abstract class PostgresFaults extends ClusterUnderLoad {
         assertThat(guests.stopAndCheck()).isEmpty();
     }
 
+    /** It comes first, because each of its backups copies the whole store beside a load that takes most of the processor. */
+    @Test
+    @Order(-1)
+    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
+        transfersKeepTheirTotal();
+    }
+
     @Test
     @Order(0)
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws Exception {
@@ -178,12 +185,6 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(9)
-    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
-        transfersKeepTheirTotal();
-    }
-
-    @Test
-    @Order(10)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         allIsStillThereOnce();
     }
