@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,6 +37,12 @@ final class Cut {
 
     /** The time for which shards may be without an owner that answers; longer than a failover. */
     private static final Duration FAILOVER = Duration.ofSeconds(60);
+
+    /** Shards that have kept their owners for this long have stopped moving: a busy cluster moves some in every second. */
+    private static final Duration SETTLED = Duration.ofSeconds(5);
+
+    /** The longest wait for moving shards. A joining node gets its share in about a minute. */
+    private static final Duration MOVES = Duration.ofMinutes(3);
 
     /** A round of this length is short enough for callers to wait for the next. */
     private static final Duration SHORT_ROUND = Duration.ofMillis(200);
@@ -73,6 +80,9 @@ final class Cut {
     <C extends Copy> Made<C> make(Lead lead, Supplier<C> copies) {
         for (int attempt = 1; ; attempt++) {
             var roll = new Roll(board, lead.begin(), timing);
+            if (attempt > 1) {
+                awaitEndOfMoves(lead, roll);
+            }
             var copy = copies.get();
             try {
                 var moment = attempt(lead, roll, copy);
@@ -105,6 +115,28 @@ final class Cut {
         }
         throw noCut("the last writes could not be read within "
                 + HOLDS.getLast().toSeconds() + " s; try again under less load, or nearer to the store");
+    }
+
+    /** Without this wait, the gradual moves to one joining node would use up all attempts. */
+    private void awaitEndOfMoves(Lead lead, Roll roll) {
+        var began = timing.elapsed();
+        var lastMove = began;
+        Map<Integer, Long> epochs = Map.of();
+        boolean told = false;
+        while (!timing.passed(SETTLED, lastMove) && !timing.passed(MOVES, began)) {
+            timing.pause(SLOW_POLL);
+            lead.check();
+            roll.call();
+            var newest = roll.newestEpochs();
+            if (!newest.equals(epochs)) {
+                epochs = newest;
+                lastMove = timing.elapsed();
+            }
+            if (!told && timing.passed(SETTLED.multipliedBy(2), began)) {
+                told = true;
+                notice.accept("waiting until the shards have stopped moving between the nodes");
+            }
+        }
     }
 
     /** Waits until every shard has an owner that notes its writes, and returns false if no node is running. */

@@ -23,6 +23,7 @@ final class Roll {
     private final Timing timing;
     private final Map<Long, Node> nodes = new TreeMap<>();
     private final Set<String> touched = new LinkedHashSet<>();
+    private Map<Integer, Long> firstEpochs = Map.of();
 
     private final class Node {
         long reports;
@@ -88,7 +89,8 @@ final class Roll {
                 .toList();
     }
 
-    private Map<Integer, Long> newestEpochs() {
+    /** Returns the highest epoch that a node reports for each shard. */
+    Map<Integer, Long> newestEpochs() {
         var newest = new HashMap<Integer, Long>();
         living().forEach(node -> node.last.epochs().forEach((shard, epoch) -> newest.merge(shard, epoch, Math::max)));
         return newest;
@@ -97,10 +99,10 @@ final class Roll {
     /** Fixes the nodes and their shards for the copy that begins next. */
     void close() {
         nodes.values().removeIf(node -> node.silent);
-        var newest = newestEpochs();
+        firstEpochs = newestEpochs();
         for (var node : nodes.values()) {
             var epochs = new TreeMap<>(node.last.epochs());
-            epochs.entrySet().retainAll(newest.entrySet());
+            epochs.entrySet().retainAll(firstEpochs.entrySet());
             node.first = new Report(List.of(), node.last.state(), 0, epochs, node.last.migrations());
         }
     }
@@ -124,15 +126,25 @@ final class Roll {
         node.silent = node.heartbeat.hasStopped(node.reports, SILENCE);
     }
 
-    private static void requireAsBefore(Report first, Report report) {
+    private void requireAsBefore(Report first, Report report) {
         if (report.migrations() != first.migrations()) {
             throw new Voided("a node has changed the tables for a release");
         }
         first.epochs().forEach((shard, epoch) -> {
             if (!epoch.equals(report.epochs().get(shard))) {
-                throw new Voided("shard " + shard + " has changed its owner");
+                throw moved(shard);
             }
         });
+        // A node that has handed a shard over reports its old epoch until the proof, which comes after the whole copy.
+        report.epochs().forEach((shard, epoch) -> {
+            if (epoch > firstEpochs.getOrDefault(shard, epoch)) {
+                throw moved(shard);
+            }
+        });
+    }
+
+    private static Voided moved(int shard) {
+        return new Voided("shard " + shard + " has changed its owner");
     }
 
     /** Returns the keys that were reported since the last call. */

@@ -22,6 +22,8 @@ class CutTest {
     private final List<String> notices = new ArrayList<>();
     private SimulatedCluster cluster = new SimulatedCluster(1, 3);
     private int slowestRead = 20;
+    private int millisPerRow = 30;
+    private final List<Integer> discardedSizes = new ArrayList<>();
 
     /** Runs when the copy reads its last keys. */
     private Runnable atTheEnd = () -> {};
@@ -34,7 +36,7 @@ class CutTest {
         public void readAll(Runnable betweenPages) {
             for (var key : List.copyOf(cluster.rows.keySet())) {
                 readAgain(List.of(key));
-                cluster.pass(30);
+                cluster.pass(millisPerRow);
                 betweenPages.run();
             }
         }
@@ -63,6 +65,7 @@ class CutTest {
 
         @Override
         public void discard() {
+            discardedSizes.add(read.size());
             read.clear();
         }
     }
@@ -116,7 +119,7 @@ class CutTest {
     private void fault() {
         var node = anyNode();
         int shard = cluster.random.nextInt(SHARDS);
-        switch (cluster.random.nextInt(9)) {
+        switch (cluster.random.nextInt(10)) {
             case 0 -> {
                 node.dead = true;
                 failOver(node);
@@ -131,6 +134,7 @@ class CutTest {
             case 5 -> node.gate.migrate(node::sweep);
             case 6 -> node.gate.afterBackup(node::sweep);
             case 7 -> cluster.losesRequest = true;
+            case 8 -> cluster.nodes.get(shard % 3).handOver(shard, node);
             default -> cluster.nodes.forEach(one -> one.dead = true);
         }
     }
@@ -157,6 +161,43 @@ class CutTest {
         backUp();
 
         assertThat(notices).containsExactly("the copy begins again, because shard 0 has changed its owner");
+    }
+
+    @Test
+    void aHandoverEndsTheCopyBeforeAllOfItIsRead() {
+        millisPerRow = 500;
+        cluster.after(4_000, () -> cluster.nodes.get(0).handOver(0, cluster.nodes.get(1)));
+
+        backUp();
+
+        assertThat(discardedSizes).hasSize(1).allMatch(size -> size < cluster.rows.size() / 2);
+    }
+
+    private void moveAShardEverySecondFor(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            var from = cluster.nodes.get(second % 2);
+            var to = cluster.nodes.get(1 - second % 2);
+            cluster.after(second * 1_000L, () -> from.handOver(0, to));
+        }
+    }
+
+    @Test
+    void aBackupWaitsForTheGradualMovesToAJoiningNode() {
+        moveAShardEverySecondFor(64);
+
+        backUp();
+
+        assertThat(notices)
+                .containsExactly(
+                        "the copy begins again, because shard 0 has changed its owner",
+                        "waiting until the shards have stopped moving between the nodes");
+    }
+
+    @Test
+    void aBackupIsRefusedIfTheShardsNeverStopMoving() {
+        moveAShardEverySecondFor(1_000);
+
+        assertThatThrownBy(this::backUp).hasMessageContaining("5 copies were void");
     }
 
     @Test

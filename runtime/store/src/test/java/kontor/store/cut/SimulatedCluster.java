@@ -9,10 +9,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -123,6 +125,7 @@ final class SimulatedCluster {
         final WriteGate gate = new WriteGate();
         final Participant participant = new Participant(this, board, gate, this);
         final Map<Integer, Long> owned = new HashMap<>();
+        private final Set<Integer> handedOver = new HashSet<>();
         boolean dead;
         private long frozenUntil;
         private long lastStarted;
@@ -133,10 +136,20 @@ final class SimulatedCluster {
 
         /** Claims a shard, and writes to it until it is lost. */
         void take(int shard) {
+            handedOver.remove(shard);
             participant.own(shard).thenAccept(epoch -> keepWriting(shard, epoch));
         }
 
+        /** Stops writing to a shard, and so never learns that another node has claimed it. */
+        void handOver(int shard, Node next) {
+            handedOver.add(shard);
+            next.take(shard);
+        }
+
         private void keepWriting(int shard, long epoch) {
+            if (handedOver.contains(shard)) {
+                return;
+            }
             var keys = random.ints(3, 0, ROWS).mapToObj(row -> key(shard, row)).toList();
             long asked = millis;
             long number = ++numbers;
