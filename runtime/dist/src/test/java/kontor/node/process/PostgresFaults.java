@@ -70,13 +70,6 @@ abstract class PostgresFaults extends ClusterUnderLoad {
         assertThat(guests.stopAndCheck()).isEmpty();
     }
 
-    /** It comes first, because each of its backups copies the whole store beside a load that takes most of the processor. */
-    @Test
-    @Order(-1)
-    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
-        transfersKeepTheirTotal();
-    }
-
     @Test
     @Order(0)
     void backupsUnderLoadRefuseNobodyAndEachRestoresEveryEffectOnce() throws Exception {
@@ -86,8 +79,15 @@ abstract class PostgresFaults extends ClusterUnderLoad {
                 Integer.getInteger("kontor.backups", Chaos.size(1, 5)), Map.of("KONTOR_POSTGRES_URL", url));
     }
 
+    /** The tests that make backups come first, because each backup copies the data of all earlier tests. */
     @Test
     @Order(1)
+    void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
+        transfersKeepTheirTotal();
+    }
+
+    @Test
+    @Order(2)
     void eachNodeIsKilledAndTheOtherServesAlone() throws IOException {
         underLoad("kill", () -> {
             for (int i = 0; i < Chaos.size(1, NODES); i++) {
@@ -97,7 +97,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     @TakesMinutes
     void bothNodesAreKilledAtOnce() throws IOException {
         underLoad("both", () -> {
@@ -109,13 +109,13 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void aNodeIsFrozenBetweenACommitAndItsAcknowledgementAndComesBack() throws IOException {
         underLoad("frozen", () -> freezeBeforeAcknowledgement(1));
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void connectionsAreCutBeforeTheyConfirmACommit() throws IOException {
         underLoad("cut", () -> {
             for (int i = 0; i < Chaos.size(10, 50); i++) {
@@ -128,7 +128,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     /** Without its standby the server completes no commit, so it has the cut ones pending while the nodes look for their outcome. */
     @Test
-    @Order(5)
+    @Order(6)
     @TakesMinutes
     void connectionsAreCutWhileTheirCommitsAreUnderWay() throws IOException {
         underLoad("pending", () -> outage(this::cutPendingCommits, CALM, standby::start));
@@ -141,14 +141,14 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     @TakesMinutes
     void theServerIsKilled() throws IOException {
         underLoad("server", () -> outage(primary::killNine, AWAY, primary::start));
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     @TakesMinutes
     void theSynchronousStandbyIsPromoted() throws Exception {
         underLoad("promoted", () -> outage(primary::killNine, 0, this::promote));
@@ -157,7 +157,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     /** After its restart the server shows commits that the standby has never got. No node may take them for durable. */
     @Test
-    @Order(8)
+    @Order(9)
     @TakesMinutes
     void aStandbyIsPromotedThatLacksTheCommitsWhichWaitedForIt() throws Exception {
         underLoad("behind", () -> {
@@ -184,7 +184,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     }
 
     @Test
-    @Order(9)
+    @Order(10)
     void allOfItIsStillThereOnceAtTheEnd() throws IOException {
         allIsStillThereOnce();
     }
