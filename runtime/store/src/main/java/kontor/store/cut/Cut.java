@@ -5,7 +5,6 @@ import static kontor.kernel.port.Futures.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import kontor.kernel.backend.Parallel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.Heartbeat;
 import kontor.store.spi.NodeWatch;
 import kontor.store.spi.Timing;
 
@@ -120,18 +120,12 @@ final class Cut {
     /** Without this wait, the gradual moves to one joining node would use up all attempts. */
     private void awaitEndOfMoves(Lead lead, Roll roll) {
         var began = timing.elapsed();
-        var lastMove = began;
-        Map<Integer, Long> epochs = Map.of();
+        var moves = new Heartbeat(timing::elapsed, roll.newestEpochs());
         boolean told = false;
-        while (!timing.passed(SETTLED, lastMove) && !timing.passed(MOVES, began)) {
+        while (!moves.hasStopped(roll.newestEpochs(), SETTLED) && !timing.passed(MOVES, began)) {
             timing.pause(SLOW_POLL);
             lead.check();
             roll.call();
-            var newest = roll.newestEpochs();
-            if (!newest.equals(epochs)) {
-                epochs = newest;
-                lastMove = timing.elapsed();
-            }
             if (!told && timing.passed(SETTLED.multipliedBy(2), began)) {
                 told = true;
                 notice.accept("waiting until the shards have stopped moving between the nodes");
