@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.run.WriteRule;
 import kontor.node.Patience;
 import kontor.node.history.Entry.Sent;
 import kontor.node.history.Seen.Event;
@@ -42,10 +43,10 @@ public final class HistoryReader {
         var end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             var isLastLook = System.nanoTime() > end;
-            if (isLastLook || isQuiet()) {
+            if (isLastLook || openRuns(until).isEmpty()) {
                 var faults = HistoryChecker.check(
                         sent,
-                        read(sent, era, from),
+                        read(sent, era, from, until),
                         from.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1),
                         until);
                 if (isLastLook || faults.isEmpty()) {
@@ -56,17 +57,20 @@ public final class HistoryReader {
         }
     }
 
-    private boolean isQuiet() {
-        return openRuns().isEmpty();
-    }
-
-    private List<String> openRuns() {
+    private List<String> openRuns(Instant until) {
         return OPEN.stream()
                 .flatMap(state ->
                         nodes.get("/runs?limit=20&state=" + state).path("items").valueStream())
                 .filter(run -> !SCHEDULES.contains(run.path("rule").asText()))
+                .filter(run -> !isLaterWrite(run, until))
                 .map(JsonNode::toString)
                 .toList();
+    }
+
+    // Guests keep arriving during a check, and their erasures take seconds. An earlier write must still end.
+    private static boolean isLaterWrite(JsonNode run, Instant until) {
+        return run.path("rule").asText().equals(WriteRule.NAME)
+                && Instant.parse(run.path("startedAt").asText()).isAfter(until);
     }
 
     private List<String> failedRuns() {
@@ -78,7 +82,7 @@ public final class HistoryReader {
     }
 
     /** Reads the state of an era. */
-    private Seen read(Collection<Sent> sent, String era, Instant from) {
+    private Seen read(Collection<Sent> sent, String era, Instant from, Instant until) {
         var purses = sent.stream()
                 .map(Sent::entry)
                 .flatMap(entry ->
@@ -100,7 +104,7 @@ public final class HistoryReader {
                 of(era, marks.getOrDefault("woke", List.of())),
                 instants(marks.getOrDefault("tick", List.of())),
                 instants(marks.getOrDefault("pulse", List.of())),
-                Stream.concat(openRuns().stream(), failedRuns().stream()).toList());
+                Stream.concat(openRuns(until).stream(), failedRuns().stream()).toList());
     }
 
     private static List<String> of(String era, List<String> all) {
