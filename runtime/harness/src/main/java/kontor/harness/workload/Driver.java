@@ -22,6 +22,7 @@ import kontor.harness.system.Usage;
 final class Driver {
     private static final double WARM_UP_SLICE = 10;
     private static final double LONGEST_WARM_UP = 300;
+    private static final double SECOND_WARM_UP = 20;
 
     /** A contender is warm when its JIT compilers take at most this share of its processor time. */
     private static final double QUIET_COMPILERS = 0.05;
@@ -73,6 +74,16 @@ final class Driver {
     /** The number of connections to all of the contender's nodes. */
     int connections() {
         return session.options.connections(contender.addresses().size());
+    }
+
+    /** Warms up contenders in two passes, because a node unloads its idle entities while it waits for the others. */
+    static void warmUpAll(List<Driver> drivers) {
+        drivers.forEach(Driver::warmUp);
+        if (drivers.size() > 1) {
+            double seconds =
+                    Math.min(SECOND_WARM_UP, drivers.getFirst().session.options.warmUp());
+            drivers.forEach(driver -> driver.warmUp(driver.connections(), seconds));
+        }
     }
 
     /** Sends load for as long as the options say, or else until the JIT compilers are quiet. */

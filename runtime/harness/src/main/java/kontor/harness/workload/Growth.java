@@ -51,7 +51,7 @@ record Growth(Session session, Table table, Lineup lineup, List<Kontor> nodes) {
 
     private List<Driver> warmTrackers() {
         var drivers = Requests.trackers(session, lineup, Requests.keys(session.options.keys));
-        drivers.forEach(Driver::warmUp);
+        Driver.warmUpAll(drivers);
         return drivers;
     }
 

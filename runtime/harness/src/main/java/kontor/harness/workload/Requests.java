@@ -108,7 +108,7 @@ final class Requests {
     static void measure(Session session, Table table, String prefix, List<Driver> drivers) {
         var options = session.options;
         var weighings = drivers.stream().map(Driver::weighing).toList();
-        drivers.forEach(Driver::warmUp);
+        Driver.warmUpAll(drivers);
         var saturation = prefix + options.connectionsLabel();
         if (options.phases.contains(Phase.SATURATION)) {
             Driver.inTurns(drivers, table, saturation, driver -> Load.closed(driver.connections(), options.round()));
