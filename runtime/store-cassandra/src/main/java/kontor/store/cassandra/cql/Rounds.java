@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.Coalescer.Blame;
 import kontor.kernel.backend.Coalescer.Call;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> a piece of work
  */
-final class Rounds<T> {
+public final class Rounds<T> {
     /** A round that takes longer, as with a frozen server, holds up neither the next nor its callers that have an answer. */
     static final Duration PATIENCE = Duration.ofMillis(100);
 
@@ -54,8 +55,16 @@ final class Rounds<T> {
         });
     }
 
+    /** Returns rounds that only start their tasks together, each once. */
+    public static Rounds<Supplier<CompletionStage<Void>>> ofTasks() {
+        return new Rounds<>(
+                calls -> calls.stream().map(List::of).toList(),
+                one -> one.getFirst().get(),
+                PATIENCE);
+    }
+
     /** Sends these pieces in one round. Completes when all have ended, on a thread of its own. */
-    CompletionStage<Void> send(Collection<T> pieces) {
+    public CompletionStage<Void> send(Collection<T> pieces) {
         return Cql.onVirtualThread(CompletableFuture.allOf(rounds.askAll(pieces).toArray(CompletableFuture[]::new)));
     }
 }

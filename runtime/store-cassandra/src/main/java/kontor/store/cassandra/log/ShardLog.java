@@ -67,6 +67,9 @@ public final class ShardLog {
         /** Runs an action after a delay, on a thread that must not be blocked. */
         void schedule(Duration pause, Runnable action);
 
+        /** Runs the write of a batch, after a short wait for those of other shards, with which it can share requests. */
+        CompletionStage<Void> inWave(Supplier<CompletionStage<Void>> write);
+
         /** Reports how many times in a row the storage has not responded, or 0 when it responds again. */
         void unanswered(int shard, int failures);
     }
@@ -248,7 +251,7 @@ public final class ShardLog {
                 fail(batch, fenced("it was lost"));
                 continue;
             }
-            var written = write(owner, batch).toCompletableFuture();
+            var written = environment.inWave(() -> write(owner, batch)).toCompletableFuture();
             // A storage that responds synchronously must not deepen the stack with each batch.
             if (written.isDone()) {
                 complete(owner, batch, written);

@@ -14,8 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import kontor.kernel.port.Write;
 import kontor.store.cassandra.cql.Cql;
+import kontor.store.cassandra.cql.Rounds;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,7 @@ public final class ShardLogs {
     private final IntFunction<WritePlanner> planners;
     private final ShardLog.Limits limits;
     private final CassandraMetrics metrics;
+    private final Rounds<Supplier<CompletionStage<Void>>> waves = Rounds.ofTasks();
     private final ConcurrentHashMap<Integer, Shard> shards = new ConcurrentHashMap<>();
 
     public ShardLogs(
@@ -163,6 +166,11 @@ public final class ShardLogs {
 
         private static Executor executor(Duration pause) {
             return CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public CompletionStage<Void> inWave(Supplier<CompletionStage<Void>> write) {
+            return waves.send(List.of(write));
         }
 
         @Override

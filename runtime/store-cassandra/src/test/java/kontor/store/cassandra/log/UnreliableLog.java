@@ -250,6 +250,11 @@ final class UnreliableLog {
         }
 
         @Override
+        public CompletionStage<Void> inWave(Supplier<CompletionStage<Void>> write) {
+            return write.get();
+        }
+
+        @Override
         public void unanswered(int shard, int times) {}
     }
 }
