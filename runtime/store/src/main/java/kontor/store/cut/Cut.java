@@ -96,7 +96,8 @@ final class Cut {
                             ATTEMPTS + " copies were void, the last because " + e.getMessage()
                                     + "; check the cluster with ./kontor doctor, and try again when no node starts, stops or deploys");
                 }
-                notice.accept("the copy begins again, because " + e.getMessage());
+                notice.accept("the copy begins again (attempt " + (attempt + 1) + " of " + ATTEMPTS + "), because "
+                        + e.getMessage());
             }
         }
     }
@@ -117,12 +118,18 @@ final class Cut {
                 + HOLDS.getLast().toSeconds() + " s; try again under less load, or nearer to the store");
     }
 
-    /** Without this wait, the gradual moves to one joining node would use up all attempts. */
+    /**
+     * Without this wait, the gradual moves to one joining node would use up all attempts. A node without shards is about to stop or to
+     * receive some, and either would void the next copy too.
+     */
     private void awaitEndOfMoves(Lead lead, Roll roll) {
         var began = timing.elapsed();
         var moves = new Heartbeat(timing::elapsed, roll.newestEpochs());
         boolean told = false;
-        while (!moves.hasStopped(roll.newestEpochs(), SETTLED) && !timing.passed(MOVES, began)) {
+        while (!timing.passed(MOVES, began)) {
+            if (moves.hasStopped(roll.newestEpochs(), roll.hasNodeWithoutShards() ? FAILOVER : SETTLED)) {
+                break;
+            }
             timing.pause(SLOW_POLL);
             lead.check();
             roll.call();
@@ -130,6 +137,9 @@ final class Cut {
                 told = true;
                 notice.accept("waiting until the shards have stopped moving between the nodes");
             }
+        }
+        if (told) {
+            notice.accept("the wait has ended, and the copy begins");
         }
     }
 

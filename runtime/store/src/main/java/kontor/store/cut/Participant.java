@@ -96,7 +96,10 @@ final class Participant {
             lastOrder = posted.number();
         });
         if (session != null && timing.passed(ABANDONED, session.orderedAt)) {
-            LOG.warn("a backup stopped responding and was abandoned");
+            LOG.warn(
+                    "a backup command has not been heard from for {} s, and was probably killed;"
+                            + " this node resumes its cleanup, and later backups are not affected",
+                    ABANDONED.toSeconds());
             leave();
         }
         if (session != null) {

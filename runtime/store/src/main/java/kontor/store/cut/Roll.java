@@ -1,6 +1,7 @@
 package kontor.store.cut;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,6 +88,14 @@ final class Roll {
                 .filter(shard -> !newest.containsKey(shard))
                 .boxed()
                 .toList();
+    }
+
+    /** Returns whether a node answers that has the newest epoch of no shard. */
+    boolean hasNodeWithoutShards() {
+        var newest = newestEpochs().entrySet();
+        return living().stream()
+                .anyMatch(
+                        node -> Collections.disjoint(newest, node.last.epochs().entrySet()));
     }
 
     /** Returns the highest epoch that a node reports for each shard. */

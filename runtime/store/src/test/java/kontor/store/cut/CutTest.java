@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -160,7 +161,8 @@ class CutTest {
 
         backUp();
 
-        assertThat(notices).containsExactly("the copy begins again, because shard 0 has changed its owner");
+        assertThat(notices)
+                .containsExactly("the copy begins again (attempt 2 of 5), because shard 0 has changed its owner");
     }
 
     @Test
@@ -189,8 +191,32 @@ class CutTest {
 
         assertThat(notices)
                 .containsExactly(
-                        "the copy begins again, because shard 0 has changed its owner",
-                        "waiting until the shards have stopped moving between the nodes");
+                        "the copy begins again (attempt 2 of 5), because shard 0 has changed its owner",
+                        "waiting until the shards have stopped moving between the nodes",
+                        "the wait has ended, and the copy begins");
+    }
+
+    @Test
+    void aNodeThatHandsOverItsShardsAndStopsLaterCostsOneAttempt() {
+        millisPerRow = 500;
+        var leaving = cluster.nodes.get(2);
+        cluster.after(4_000, () -> leaving.handOver(2, cluster.nodes.get(0)));
+        cluster.after(15_000, () -> leaving.dead = true);
+
+        var made = backUp();
+
+        assertThat(discardedSizes).hasSize(1);
+        assertThat(made.nodes()).isEqualTo(2);
+    }
+
+    @Test
+    void aNodeThatStaysWithoutShardsDelaysTheNextAttemptByAMinute() {
+        cluster.after(2_000, () -> cluster.nodes.get(2).handOver(2, cluster.nodes.get(0)));
+
+        var made = backUp();
+
+        assertThat(made.nodes()).isEqualTo(3);
+        assertThat(made.moment()).isBetween(Instant.ofEpochSecond(60), Instant.ofEpochSecond(90));
     }
 
     @Test
