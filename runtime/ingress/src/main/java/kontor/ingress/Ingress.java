@@ -49,6 +49,7 @@ import kontor.ingress.routes.operations.IdempotentReplies;
 import kontor.ingress.routes.operations.KeysRoutes;
 import kontor.ingress.routes.operations.OverviewRoutes;
 import kontor.ingress.routes.operations.PauseRoutes;
+import kontor.ingress.routes.operations.ReadinessPolls;
 import kontor.ingress.routes.operations.ReleaseRoutes;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
@@ -69,6 +70,7 @@ import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,6 +94,7 @@ public final class Ingress implements AutoCloseable {
     private final ApiTokens tokens;
     private final Authenticator authenticator;
     private final AnonymousLimit anonymous;
+    private final ReadinessPolls polls;
     private final @Nullable TaskSignatures signatures;
     private final @Nullable OidcClient provider;
     private volatile List<String> problems = List.of();
@@ -109,6 +112,7 @@ public final class Ingress implements AutoCloseable {
         this.port = port;
         this.settings = port.settings;
         this.signatures = signatures;
+        this.polls = new ReadinessPolls(clock);
         this.anonymous = new AnonymousLimit(settings.customers().perMinute(), System::nanoTime);
         var oidc = settings.access().oidc();
         this.provider = oidc == null ? null : new OidcClient(oidc, clock);
@@ -303,7 +307,7 @@ public final class Ingress implements AutoCloseable {
         if (deployed.webhooks().subscribers() != null) {
             routes.addAll(new SubscriptionRoutes(context, deployed.webhooks().subscribers()).routes());
         }
-        routes.addAll(new HealthRoutes(context, activeRequests, metrics).routes());
+        routes.addAll(new HealthRoutes(context, activeRequests, metrics, polls).routes());
         routes.addAll(new PauseRoutes(context.gateway().nodePause()).routes());
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
@@ -331,6 +335,12 @@ public final class Ingress implements AutoCloseable {
     public String url() {
         var host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
         return "http://" + host + ":" + port();
+    }
+
+    /** Whether something, such as a load balancer, has been polling the readiness check. */
+    @ApiStatus.Internal
+    public boolean isReadinessPolled() {
+        return polls.isPolled();
     }
 
     /** Stops accepting requests: new ones get 503, the readiness check fails, and event streams end. */

@@ -343,7 +343,7 @@ public final class KontorNode implements AutoCloseable {
     private void announceStop() {
         try {
             if (!lost().toCompletableFuture().isDone()) {
-                pekko.announceStop();
+                pekko.announceStop(ingress.isReadinessPolled());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

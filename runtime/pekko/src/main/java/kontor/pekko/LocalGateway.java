@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalGateway implements Gateway {
     private final NodeContext node;
     private final Membership membership;
+    private final NodeReports reports;
     private final @Nullable ShardProbe probe;
     private final Submissions submissions;
     private final ShardClient shards;
@@ -42,10 +43,16 @@ final class LocalGateway implements Gateway {
     private final ClockWatch clock;
     private volatile boolean isStopping;
 
-    LocalGateway(NodeContext node, Membership membership, @Nullable ShardProbe probe, ClockWatch clock) {
+    LocalGateway(
+            NodeContext node,
+            Membership membership,
+            NodeReports reports,
+            @Nullable ShardProbe probe,
+            ClockWatch clock) {
         this.clock = clock;
         this.node = node;
         this.membership = membership;
+        this.reports = reports;
         this.probe = probe;
         this.shards = new ShardClient(node);
         this.submissions = new Submissions(node, membership, shards);
@@ -276,6 +283,6 @@ final class LocalGateway implements Gateway {
 
     @Override
     public List<Member> members() {
-        return membership.members(node.status().shardsUp());
+        return membership.members(node.status().shardsUp(), reports);
     }
 }

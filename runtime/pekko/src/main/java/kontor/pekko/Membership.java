@@ -185,16 +185,16 @@ final class Membership {
     }
 
     /** The nodes, this one first. */
-    List<Gateway.Member> members(int own) {
+    List<Gateway.Member> members(int own, NodeReports reports) {
         var self = cluster.selfMember();
         ClusterEvent.CurrentClusterState state = cluster.state();
         var unreachable = state.getUnreachable();
         var members = new ArrayList<Gateway.Member>();
-        members.add(new Gateway.Member(self.address().hostPort(), true, word(self.status()), own));
+        members.add(new Gateway.Member(self.address().hostPort(), true, word(self, reports), own));
         var others = new TreeMap<String, Gateway.Member>();
         for (var one : state.getMembers()) {
             if (!one.uniqueAddress().equals(self.uniqueAddress())) {
-                var word = unreachable.contains(one) ? "unreachable" : word(one.status());
+                var word = unreachable.contains(one) ? "unreachable" : word(one, reports);
                 var address = one.address().hostPort();
                 others.put(address, new Gateway.Member(address, false, word, shards.get(one.address())));
             }
@@ -211,6 +211,13 @@ final class Membership {
             }
         }
         return null;
+    }
+
+    // For Pekko, a node is still up while it gives its shards away.
+    private static String word(Member member, NodeReports reports) {
+        var isHandingOver =
+                member.status().equals(MemberStatus.up()) && reports.phaseOf(member) == NodeReports.Phase.LEAVING;
+        return word(isHandingOver ? MemberStatus.leaving() : member.status());
     }
 
     private static String word(MemberStatus status) {

@@ -65,7 +65,8 @@ final class NodeReporter {
         return reports.isAnyBusy() && hasSuccessor();
     }
 
-    private boolean hasSuccessor() {
+    /** Whether another node is ready. */
+    boolean hasSuccessor() {
         var cluster = Cluster.get(node.system());
         for (var member : cluster.state().getMembers()) {
             if (!member.equals(cluster.selfMember()) && reports.phaseOf(member) == Phase.READY) {

@@ -69,7 +69,7 @@ public final class PekkoNode implements AutoCloseable {
         this.context = context;
         this.membership = member.membership();
         this.probe = context.settings().clustered() ? new ShardProbe(context, membership, KEY) : null;
-        this.gateway = new LocalGateway(context, membership, probe, joining.clock());
+        this.gateway = new LocalGateway(context, membership, reports, probe, joining.clock());
         this.reporter =
                 new NodeReporter(context, reports, () -> gateway.notWorking().isEmpty());
     }
@@ -373,12 +373,12 @@ public final class PekkoNode implements AutoCloseable {
     }
 
     /**
-     * In a busy cluster, reports that this node is not ready, and goes on serving for five seconds. A load balancer can then stop sending
-     * to it before a request fails.
+     * Reports that this node is not ready, and goes on serving for five seconds. A load balancer can then stop sending to it before a
+     * request fails. Does nothing without another node that is ready, or in a calm cluster whose readiness nobody polls.
      */
     @ApiStatus.Internal
-    public void announceStop() throws InterruptedException {
-        if (reporter.isBusyBesideOthers()) {
+    public void announceStop(boolean isPolled) throws InterruptedException {
+        if (isPolled ? reporter.hasSuccessor() : reporter.isBusyBesideOthers()) {
             gateway.announceStop();
             Thread.sleep(NOTICE_OF_STOP);
         }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Member;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
@@ -97,10 +98,13 @@ class ClusterTest {
             var second = cluster.start(FreePorts.one(), port);
             FaultyNode.await("an even share", () -> shards(second) == LocalCluster.SHARDS / 2);
             assertThat(second.gateway().notReady()).isEmpty();
-            second.announceStop();
+            second.announceStop(false);
             assertThat(second.gateway().notReady()).containsEntry("node", "it is about to stop");
             second.handOver();
             assertThat(shards(second)).as("it has left no shard for the stop").isZero();
+            assertThat(second.gateway().members())
+                    .extracting(Gateway.Member::state)
+                    .containsExactly("leaving", "up");
             second.close();
             over.set(true);
             callers.forEach(CompletableFuture::join);

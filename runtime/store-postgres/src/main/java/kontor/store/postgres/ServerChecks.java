@@ -140,7 +140,8 @@ final class ServerChecks {
             checks.add(
                     Diagnosis.note(CHECK, "autovacuum is off: the tables grow and slow down", "set autovacuum = on"));
         }
-        int free = freeConnections();
+        // The connection of this examination is free again when the node starts.
+        int free = freeConnections() + 1;
         int needed = settings.connections() + settings.writers() + PostgresSettings.OTHER_CONNECTIONS;
         if (free < needed && !Connector.isPooled(session.connection())) {
             checks.add(Diagnosis.note(

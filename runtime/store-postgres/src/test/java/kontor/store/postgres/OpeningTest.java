@@ -91,7 +91,7 @@ final class OpeningTest {
         assertThat(examine(reader))
                 .extracting(one -> one.state() + " " + one.found())
                 .anyMatch(line -> line.matches("FAILED KON-3803.*"))
-                .anyMatch(line -> line.matches("NOTE \\d connections are free.*"));
+                .anyMatch(line -> line.matches("NOTE 8 connections are free.*"));
     }
 
     @Test

@@ -27,6 +27,7 @@ public final class HealthRoutes {
     private final ApiContext context;
     private final ActiveRequests activeRequests;
     private final PrometheusMetrics metrics;
+    private final ReadinessPolls polls;
 
     @Schema(name = "Health")
     record Health(
@@ -39,8 +40,10 @@ public final class HealthRoutes {
         DOWN
     }
 
-    public HealthRoutes(ApiContext context, ActiveRequests activeRequests, PrometheusMetrics metrics) {
+    public HealthRoutes(
+            ApiContext context, ActiveRequests activeRequests, PrometheusMetrics metrics, ReadinessPolls polls) {
         this.context = context;
+        this.polls = polls;
         this.activeRequests = activeRequests;
         this.metrics = metrics;
         metrics.gauge(
@@ -97,7 +100,11 @@ public final class HealthRoutes {
     }
 
     private Reply ready() {
-        return readiness(notReady(), isPaused());
+        var notReady = notReady();
+        if (notReady.isEmpty()) {
+            polls.answeredReady();
+        }
+        return readiness(notReady, isPaused());
     }
 
     private static Reply readiness(Map<String, String> notReady, boolean paused) {
