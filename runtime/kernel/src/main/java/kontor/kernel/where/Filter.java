@@ -24,7 +24,7 @@ public sealed interface Filter {
 
     /**
      * A comparison of one field, with MongoDB's semantics: a missing value is null; {@code NE} and {@code NIN} match
-     * null; order comparisons never do; text operators are case-sensitive and literal; {@code CONTAINS} tests for a
+     * null; order comparisons never do; text operators but {@code MATCHES} are case-sensitive; {@code CONTAINS} tests for a
      * substring in text and for membership in a list.
      *
      * @param field the field's name, with dots to reach into a record; also {@code id}, {@code version},

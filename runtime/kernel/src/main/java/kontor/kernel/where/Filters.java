@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds filters from the language and from JSON, and validates them against the noun's fields. */
 public final class Filters {
     private static final int MAX_DEPTH = 16;
+    private static final int MAX_SEARCHED = 200;
     private final NounModel noun;
 
     private Filters(NounModel noun) {
@@ -203,11 +204,20 @@ public final class Filters {
             case IN, NIN -> members(shape, value, pointer);
             case EXISTS -> fitting(new Shape.Bool(), value, pointer);
             case STARTS_WITH -> text(shape, operator, value, pointer);
+            case MATCHES -> searched(text(shape, operator, value, pointer), pointer);
             case CONTAINS ->
                 shape instanceof Shape.ListOf list
                         ? fitting(list.element(), value, pointer)
                         : text(shape, operator, value, pointer);
         };
+    }
+
+    private static JsonNode searched(JsonNode text, String pointer) {
+        int length = text.textValue().length();
+        if (length > MAX_SEARCHED) {
+            throw refused(pointer, "$matches takes up to " + MAX_SEARCHED + " characters, and this text has " + length);
+        }
+        return text;
     }
 
     private static boolean ordered(Shape shape) {

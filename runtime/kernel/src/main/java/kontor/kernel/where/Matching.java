@@ -11,6 +11,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
+import kontor.kernel.text.Folding;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,7 @@ public final class Matching {
             case EXISTS -> value.booleanValue() != field.isNull();
             case STARTS_WITH -> field.isTextual() && field.textValue().startsWith(value.textValue());
             case CONTAINS -> contains(shape, field, value);
+            case MATCHES -> field.isTextual() && Folding.of(field.textValue()).contains(Folding.of(value.textValue()));
         };
     }
 

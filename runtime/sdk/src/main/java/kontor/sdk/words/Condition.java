@@ -57,7 +57,8 @@ public sealed interface Condition<E> {
         NIN("$nin"),
         EXISTS("$exists"),
         STARTS_WITH("$startsWith"),
-        CONTAINS("$contains");
+        CONTAINS("$contains"),
+        MATCHES("$matches");
 
         private final String wire;
 

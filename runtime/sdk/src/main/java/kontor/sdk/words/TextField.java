@@ -2,7 +2,7 @@ package kontor.sdk.words;
 
 import kontor.sdk.words.Condition.Operator;
 
-/** A text field. Comparisons are case-sensitive and literal. */
+/** A text field. Comparisons are case-sensitive and literal, except for {@link #matches}. */
 public final class TextField<E> extends OrderedField<E, String> {
     public TextField(Noun<E> noun, String name) {
         super(noun, name);
@@ -16,5 +16,10 @@ public final class TextField<E> extends OrderedField<E, String> {
     /** Matches if the field contains the text. */
     public Condition<E> contains(String text) {
         return condition(Operator.CONTAINS, text);
+    }
+
+    /** Matches if the field contains the text, ignoring case and accents: {@code "beyonce"} finds "Beyoncé Live". No index serves it. */
+    public Condition<E> matches(String text) {
+        return condition(Operator.MATCHES, text);
     }
 }

@@ -108,6 +108,14 @@ record PostgresDialect(NounTable of) implements Dialect {
     }
 
     @Override
+    public Sql matches(Column column, Filter.Compare compare) {
+        return Sql.of(
+                "((",
+                FoldedSearch.in(Sql.of(column.comparable()), compare.value().textValue()),
+                ") IS TRUE)");
+    }
+
+    @Override
     public Selected selected(String path) {
         var column = of.holding(path);
         var parts = path.split("\\.", 2);
@@ -157,6 +165,12 @@ record PostgresDialect(NounTable of) implements Dialect {
             case EXISTS -> is(stored, null, !value.booleanValue());
             case STARTS_WITH -> Sql.of("starts_with(", stored, ", ", Sql.value(JsonKeys.of(null, value)), ")");
             case CONTAINS -> Sql.of(hasElement(compare, shape), " OR ", hasText(stored, value));
+            case MATCHES ->
+                Sql.of(
+                        "left(",
+                        stored,
+                        ", 1) = '" + JsonKeys.TEXT + "' AND ",
+                        FoldedSearch.in(Sql.of("substr(", stored, ", 2)"), value.textValue()));
         };
         var isNegated = compare.operator() == Operator.NE || compare.operator() == Operator.NIN;
         return Sql.of("((", test, isNegated ? ") IS NOT TRUE)" : ") IS TRUE)");

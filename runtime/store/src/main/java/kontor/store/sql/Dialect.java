@@ -62,6 +62,11 @@ public interface Dialect {
     /** Returns the condition that a text column contains the text of a key. */
     Sql contains(String column, Object key);
 
+    /** Returns the condition, never NULL, that a text column contains a text, ignoring case and accents. */
+    default Sql matches(Column column, Filter.Compare compare) {
+        return test(compare);
+    }
+
     /** Returns the comparison of an expression with a key, by a sign between spaces. */
     default Sql compared(Sql expression, String sign, Object key) {
         return Sql.of(expression, sign, Sql.value(key));

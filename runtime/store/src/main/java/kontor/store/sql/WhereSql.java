@@ -87,6 +87,7 @@ public final class WhereSql {
             case IN -> in(column, value);
             case NIN -> Sql.of("NOT (", in(column, value), ")");
             case EXISTS -> exists(column, value.booleanValue());
+            case MATCHES -> dialect.matches(column, compare);
             case STARTS_WITH -> isText ? startsWith(column, value.textValue()) : dialect.test(compare);
             case CONTAINS ->
                 isText

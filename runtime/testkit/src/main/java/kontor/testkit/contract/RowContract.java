@@ -72,6 +72,25 @@ public interface RowContract extends StoreUnderTest {
     }
 
     @Test
+    default void matchingIgnoresCaseAndAccentsAndKnowsNoPatterns() {
+        things(
+                "{'id':'t','name':'Beyoncé LIVE','maker':{'name':'Łódź'}}",
+                "{'id':'t','name':'BEYONCE\u0301 (a.k.a.)'}",
+                "{'id':'t','name':'Straße ΟΔΌΣ'}",
+                "{'id':'t'}");
+
+        assertThat(matching("{'name':{'$matches':'beyonce '}}")).containsExactly("t0", "t1");
+        assertThat(matching("{'name':{'$matches':'É li'}}")).containsExactly("t0");
+        assertThat(matching("{'name':{'$matches':'STRASSE οδος'}}")).containsExactly("t2");
+        assertThat(matching("{'name':{'$matches':'se'}}")).containsExactly("t2");
+        assertThat(matching("{'name':{'$matches':'(a.'}}")).containsExactly("t1");
+        assertThat(matching("{'name':{'$matches':'b.y'}}")).isEmpty();
+        assertThat(matching("{'name':{'$not':{'$matches':''}}}")).containsExactly("t3");
+        assertThat(matching("{'maker.name':{'$matches':'lodz'}}")).containsExactly("t0");
+        assertThat(matching("{'id':{'$matches':'T3'}}")).containsExactly("t3");
+    }
+
+    @Test
     default void moneyIsComparedExactly() {
         things(
                 "{'id':'t','price':0.1}",

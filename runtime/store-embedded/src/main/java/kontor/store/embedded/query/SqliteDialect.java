@@ -82,7 +82,9 @@ public final class SqliteDialect implements Dialect {
             var state = Json.object();
             state.set(column.field(), field);
             var entity = new EntityState(1, null, null, false, state, "");
-            return Matching.test(compare, table.noun(), "", entity) ? 1L : 0L;
+            return Matching.test(compare, table.noun(), column.field().equals("id") ? field.asText() : "", entity)
+                    ? 1L
+                    : 0L;
         });
     }
 
