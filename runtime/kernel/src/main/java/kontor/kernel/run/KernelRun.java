@@ -525,6 +525,11 @@ public final class KernelRun implements Run {
     }
 
     @Override
+    public <T> T requestBody(@Nullable Object body, Class<T> type) {
+        return RequestBodies.as(Json.of(body), type);
+    }
+
+    @Override
     public Allowance within(Rate rate, String key) {
         return call(
                 "rates", "take", Json.object().put("key", key).<ObjectNode>set("rate", Json.of(rate)), Allowance.class);

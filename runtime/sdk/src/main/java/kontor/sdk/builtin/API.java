@@ -11,6 +11,7 @@ import kontor.sdk.StoredFile;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
 
 /** A business's own API: {@code ANY /api/{path}} becomes {@code $.API.called}. */
@@ -57,6 +58,14 @@ public interface API {
         /** Returns the exact bytes of the body, or an empty array if {@link #raw} is null. */
         public byte[] bytes() {
             return raw == null ? new byte[0] : raw.bytes();
+        }
+
+        /**
+         * Returns the JSON body as a record. If it does not fit, the rule ends, and the caller gets 400 with a pointer to each field that is
+         * missing, unknown or of the wrong type.
+         */
+        public <T> T as(Class<T> type) {
+            return Run.current().requestBody(body, type);
         }
 
         /** Returns the body as a file, with the request's type and the name in its parameter {@code name}. Refused if {@link #raw} is null. */

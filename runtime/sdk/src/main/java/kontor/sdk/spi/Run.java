@@ -194,6 +194,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " has no settings");
     }
 
+    /** Converts the body of a request to a record, or ends the rule with a 400 response. */
+    default <T> T requestBody(@Nullable Object body, Class<T> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " reads no requests");
+    }
+
     /** Returns the files, whose methods are recorded steps. */
     default FileAccess fileAccess() {
         throw new UnsupportedOperationException(getClass().getName() + " has no files");
