@@ -137,7 +137,7 @@ final class PersonalRows {
     // logs.
     private Page<EntityRow> sorted(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var order = order(sort);
-        var last = cursor == null ? null : rowAt(cursor);
+        var last = cursor == null ? null : rowAt(cursor, where);
         var first = new TreeSet<>(order);
         scan(where, rows -> {
             for (var row : rows) {
@@ -153,17 +153,19 @@ final class PersonalRows {
         return new Page<>(page.items(), end == null ? null : end.entity().version() + "." + end.id());
     }
 
-    private EntityRow rowAt(String cursor) {
+    // A cursor at a row outside the list would let a caller compare its values with those of the rows that it may read.
+    private EntityRow rowAt(String cursor, Filter where) {
         var parts = cursor.split("\\.", 2);
         var stored = parts.length < 2
                 ? null
                 : await(store.entity(noun.name(), parts[1])).orElse(null);
-        if (stored == null || !parts[0].equals(Long.toString(stored.version()))) {
+        var row = stored == null ? null : new Unsealer(seals).row(noun, new EntityRow(parts[1], stored));
+        if (row == null || !parts[0].equals(Long.toString(row.entity().version())) || !matches(where, row)) {
             throw new KontorException(
                     Code.FOREIGN_CURSOR,
                     "the cursor does not belong to this list, or the row at which the last page ended has changed; begin without one");
         }
-        return new Unsealer(seals).row(noun, new EntityRow(parts[1], stored));
+        return row;
     }
 
     private Comparator<EntityRow> order(List<Sort<?>> sorts) {
