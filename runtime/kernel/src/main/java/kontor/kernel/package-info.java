@@ -16,7 +16,8 @@
  *   <li>The protocol: {@link kontor.kernel.run}, {@link kontor.kernel.shard}.
  *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend},
  *       {@link kontor.kernel.archive}.
- *   <li>Checks of a business: {@link kontor.kernel.lint}, {@link kontor.kernel.release}, {@link kontor.kernel.access}.
+ *   <li>Checks of a business and its callers: {@link kontor.kernel.policy}, {@link kontor.kernel.lint},
+ *       {@link kontor.kernel.release}, {@link kontor.kernel.access}.
  * </ol>
  */
 @PublicApi

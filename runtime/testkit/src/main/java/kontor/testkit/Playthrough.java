@@ -20,8 +20,11 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.WebhookWords;
+import kontor.kernel.policy.GrantedSends;
+import kontor.kernel.policy.Grants;
 import kontor.kernel.port.Store;
 import kontor.kernel.shard.Effect.Result;
+import kontor.sdk.KontorException;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Submission;
@@ -83,6 +86,7 @@ final class Playthrough {
         switch (event) {
             case StoryEvent.Given(var noun, var entity) -> given(noun.name(), entity);
             case StoryEvent.When(var verb, var payload) -> when(verb.name(), payload);
+            case StoryEvent.WhenAs(var caller, var verb, var payload) -> whenAs(caller, verb.name(), payload);
             case StoryEvent.WhenAll(var verb, var payloads) -> {
                 payloads.forEach(payload -> submit(verb.name(), payload));
                 node.awaitIdle();
@@ -124,10 +128,27 @@ final class Playthrough {
         node.awaitIdle();
     }
 
-    private void submit(String type, Object payload) {
+    private void whenAs(Caller caller, String type, Object payload) {
+        try {
+            submissions.add(node.submit(admit(caller.grantsIn(model), type, payload)));
+        } catch (KontorException e) {
+            throw new AssertionError(caller + " cannot send " + type + ": " + e.code() + " " + e.getMessage(), e);
+        }
+        node.awaitIdle();
+    }
+
+    /** Returns the message that a caller with these grants would send, or refuses it as a node would. */
+    Message admit(Grants grants, String type, Object payload) {
+        return new GrantedSends(model, grants, store).admit(inbound(type, payload));
+    }
+
+    private Admission.Inbound inbound(String type, Object payload) {
         var id = "story-" + (submissions.size() + 1);
-        var inbound =
-                new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
+        return new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(payload), "/" + type, null);
+    }
+
+    private void submit(String type, Object payload) {
+        var inbound = inbound(type, payload);
         // A story may play a provider's webhook, which no client can post to a node.
         var internal = WebhookWords.isInternal(payload.getClass());
         submissions.add(

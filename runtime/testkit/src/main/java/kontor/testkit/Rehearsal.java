@@ -114,6 +114,11 @@ public final class Rehearsal {
         return add(new StoryEvent.When(verb, payload));
     }
 
+    /** A caller sends a message under the policies, which set its fixed components. The story fails if they deny it; see {@link Rehearsed#as}. */
+    public <P> Rehearsal whenAs(Caller caller, Verb<P> verb, P payload) {
+        return add(new StoryEvent.WhenAs(caller, verb, payload));
+    }
+
     /**
      * A message comes from outside with a payload computed from the world at that moment:
      *

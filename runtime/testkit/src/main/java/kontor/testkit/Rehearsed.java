@@ -44,6 +44,11 @@ public final class Rehearsed {
         return playthrough.now();
     }
 
+    /** Returns what a caller may read, write and send under the policies at this point. */
+    public CallerView as(Caller caller) {
+        return new CallerView(playthrough, caller);
+    }
+
     // --- entities
 
     /** An entity; fails when there is none. */

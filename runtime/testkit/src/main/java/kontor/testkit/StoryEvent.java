@@ -15,6 +15,9 @@ sealed interface StoryEvent {
     /** A message comes from outside. */
     record When(Verb<?> verb, Object payload) implements StoryEvent {}
 
+    /** A caller sends a message under the policies. */
+    record WhenAs(Caller caller, Verb<?> verb, Object payload) implements StoryEvent {}
+
     /** Messages come from outside at once. */
     record WhenAll(Verb<?> verb, List<?> payloads) implements StoryEvent {}
 

@@ -1,9 +1,11 @@
 package kontor.kernel.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.access.StoredKey.Change;
@@ -28,6 +30,9 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
     public static final int MOST_SESSIONS = 2_000;
     static final int MAX_SESSIONS_PER_PERSON = 20;
 
+    /** The ring is stored in one write, so the claims of all sessions are limited. */
+    private static final int MAX_CLAIM_CHARACTERS = 150_000;
+
     /** Excludes {@code @} and {@code :}, which occur in the names of people and tokens. */
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}");
 
@@ -36,7 +41,23 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
      *
      * @param hash the SHA-256 of its token, hexadecimal
      */
-    public record Session(String name, List<String> roles, String hash, Instant startedAt, Instant expiresAt) {}
+    public record Session(
+            String name,
+            List<String> roles,
+            String hash,
+            Instant startedAt,
+            Instant expiresAt,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> claims) {
+        public Session {
+            // The JSON omits an empty map.
+            claims = claims == null ? Map.of() : claims;
+        }
+
+        /** A session without claims. */
+        public Session(String name, List<String> roles, String hash, Instant startedAt, Instant expiresAt) {
+            this(name, roles, hash, startedAt, expiresAt, Map.of());
+        }
+    }
 
     public @Nullable StoredKey key(String name) {
         return keys.stream().filter(key -> key.name().equals(name)).findFirst().orElse(null);
@@ -48,6 +69,17 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
      * <p>Refused with KON-1653 (the name), KON-1652 (it is taken), KON-1654 (too many keys).
      */
     public KeyRing add(String name, List<String> roles, String hash, @Nullable Instant expiresAt, Change change) {
+        return add(name, roles, Map.of(), hash, expiresAt, change);
+    }
+
+    /** Adds a key with claims. */
+    public KeyRing add(
+            String name,
+            List<String> roles,
+            Map<String, List<String>> claims,
+            String hash,
+            @Nullable Instant expiresAt,
+            Change change) {
         if (!NAME.matcher(name).matches() || name.equals("anonymous")) {
             throw new KontorException(
                     Code.INVALID_KEY,
@@ -61,7 +93,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                     "there is a key '" + name + "' already; rotate it, revoke it, or choose another name");
         }
         var changes = before == null ? List.of(change) : before.changesWith(change);
-        var key = new StoredKey(name, List.copyOf(roles), List.of(new Secret(hash, null)), expiresAt, changes);
+        var key = new StoredKey(name, List.copyOf(roles), List.of(new Secret(hash, null)), expiresAt, changes, claims);
         return (before == null ? withRoom(change.at()) : this).with(key);
     }
 
@@ -140,6 +172,13 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
             live.removeFirst();
         }
         live.add(session);
+        while (live.size() > 1
+                && live.stream()
+                                .mapToLong(one -> one.claims().toString().length())
+                                .sum()
+                        > MAX_CLAIM_CHARACTERS) {
+            live.removeFirst();
+        }
         return new KeyRing(closed, keys, List.copyOf(live));
     }
 

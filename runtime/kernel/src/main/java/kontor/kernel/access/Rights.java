@@ -1,9 +1,16 @@
 package kontor.kernel.access;
 
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kontor.kernel.access.Permission.Operation;
 import kontor.kernel.access.Permission.Scope;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.policy.Grants;
+import kontor.kernel.policy.Policies;
+import kontor.kernel.policy.RowScope;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The permissions of one caller, resolved to single nouns, verbs and businesses. A check is at most one look-up in a set. */
 public final class Rights {
@@ -19,11 +26,52 @@ public final class Rights {
     private final Set<Permission> permissions;
     private final Set<Operation> onEverything = EnumSet.noneOf(Operation.class);
     private final boolean administers;
+    private final Grants grants;
 
     Rights(Set<Permission> permissions) {
         this.permissions = Set.copyOf(permissions);
+        this.grants = Grants.NONE;
         this.administers = permissions.contains(Permission.ADMINISTER);
         permissions.stream().filter(one -> one.scope() == Scope.ALL).forEach(one -> onEverything.add(one.operation()));
+    }
+
+    private Rights(Rights rights, Grants grants) {
+        this.permissions = rights.permissions;
+        this.administers = rights.administers;
+        this.onEverything.addAll(rights.onEverything);
+        this.grants = grants;
+    }
+
+    /** Returns these permissions together with what the policies grant a caller. The grants never count for {@link #has}. */
+    @ApiStatus.Internal
+    public Rights under(Policies policies, List<String> roles, Map<String, List<String>> claims) {
+        return administers || policies.isEmpty()
+                ? this
+                : new Rights(this, policies.of(roles, claims, noun -> has(Permission.noun(Operation.READ, noun))));
+    }
+
+    /** Returns what the policies allow the caller beyond its permissions. */
+    @ApiStatus.Internal
+    public Grants grants() {
+        return grants;
+    }
+
+    /** Whether the caller may read at least some rows of a noun. */
+    @ApiStatus.Internal
+    public boolean seesRows(String noun) {
+        return has(Permission.noun(Operation.READ, noun)) || grants.reads(noun);
+    }
+
+    /** Returns the rows and fields of a noun that the caller may read. */
+    @ApiStatus.Internal
+    public RowScope scope(NounModel noun) {
+        return has(Permission.noun(Operation.READ, noun.name())) ? RowScope.whole(noun) : grants.scope(noun);
+    }
+
+    /** Whether the caller may send a verb, by a permission or under a policy. */
+    @ApiStatus.Internal
+    public boolean maySend(String verb) {
+        return has(Permission.verb(Operation.WRITE, verb)) || grants.sends(verb);
     }
 
     /** Returns whether this target must be granted by name, because no wildcard includes it. */

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kontor.kernel.model.Nearest;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,13 @@ public record Roles(List<Role> configured) {
                         Code.INVALID_ROLE, "the role '" + name + "' is built in; choose another name");
             }
         }
+    }
+
+    /** Returns these roles and those that policies declare, which have no permissions unless the configuration gives them some. */
+    @ApiStatus.Internal
+    public Roles with(Collection<String> ofPolicies) {
+        var further = ofPolicies.stream().filter(name -> named(name) == null).map(Role::of);
+        return new Roles(Stream.concat(configured.stream(), further).toList());
     }
 
     /** All named roles, the built-in ones first. */
@@ -106,7 +114,8 @@ public record Roles(List<Role> configured) {
     /** Returns the known roles among the values of a token's claim. */
     public List<String> known(Collection<String> claimed) {
         return claimed.stream()
-                .filter(role -> permissions(role).findAny().isPresent())
+                .filter(role ->
+                        named(role) != null || permissions(role).findAny().isPresent())
                 .distinct()
                 .toList();
     }

@@ -1,8 +1,10 @@
 package kontor.kernel.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +13,27 @@ import org.jspecify.annotations.Nullable;
  * @param secrets the current secret last; none after a revocation
  * @param expiresAt the time of expiry; null for never
  * @param changes the first and the latest changes, oldest first
+ * @param claims the values with which policies compare rows
  */
 public record StoredKey(
         String name,
         List<String> roles,
         List<Secret> secrets,
         @Nullable Instant expiresAt,
-        List<Change> changes) {
+        List<Change> changes,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> claims) {
     private static final int MAX_CHANGES = 10;
+
+    public StoredKey {
+        // The JSON omits an empty map.
+        claims = claims == null ? Map.of() : claims;
+    }
+
+    /** A key without claims. */
+    public StoredKey(
+            String name, List<String> roles, List<Secret> secrets, @Nullable Instant expiresAt, List<Change> changes) {
+        this(name, roles, secrets, expiresAt, changes, Map.of());
+    }
 
     /**
      * One secret of a key.
@@ -46,7 +61,7 @@ public record StoredKey(
     }
 
     StoredKey with(List<Secret> next, Change change) {
-        return new StoredKey(name, roles, next, expiresAt, changesWith(change));
+        return new StoredKey(name, roles, next, expiresAt, changesWith(change), claims);
     }
 
     List<Change> changesWith(Change change) {

@@ -14,6 +14,7 @@ import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.policy.Policies;
 import kontor.kernel.provision.Need;
 import kontor.kernel.run.EmbedRule;
 import kontor.kernel.run.WriteRule;
@@ -22,6 +23,7 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Businesses with the analysis of their class files: the model, and each rule's effects, words and waits. */
@@ -29,6 +31,7 @@ public final class BusinessCode {
     private final Wires wires;
     private final Model model;
     private final List<Need> needs;
+    private final Policies policies;
     private final RuleFacts facts;
     private final Supplier<OutsideScan> scan;
     private @Nullable List<OutsideCall> outside;
@@ -61,6 +64,7 @@ public final class BusinessCode {
         this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read)
                 .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)))
                 .withoutUndoIn(facts.undos().rulesWithoutUndo(own));
+        this.policies = new Policies(model);
     }
 
     private static Class<?> vocabulary(Index index) {
@@ -76,6 +80,12 @@ public final class BusinessCode {
     /** Returns the model of this code, without other releases. */
     public Model model() {
         return model;
+    }
+
+    /** Returns its policies. */
+    @ApiStatus.Internal
+    public Policies policies() {
+        return policies;
     }
 
     /** Returns the names that the code expects in the configuration. */
@@ -113,6 +123,7 @@ public final class BusinessCode {
      */
     public List<String> warnings() {
         var warnings = new ArrayList<>(ineffectiveStatements());
+        warnings.addAll(policies.warnings());
         for (var rule : model.rules()) {
             var race = facts.race(rule);
             if (race != null && losesTurn(rule, race) && !isBuiltIn(rule.name())) {

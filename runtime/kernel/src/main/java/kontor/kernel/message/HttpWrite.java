@@ -25,6 +25,7 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.model.WebhookWords;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Writes to entities over HTTP. They are validated here, and then executed in a run like any other write. */
@@ -48,6 +49,9 @@ public final class HttpWrite {
      * node refuses the write (KON-2412) instead of starting the rules.
      */
     public static final long NO_VERSION = Long.MAX_VALUE;
+
+    /** The member of the data of a write that is allowed only within a condition. */
+    private static final String WITHIN = "within";
 
     private static final Map<String, Change.Kind> WORDS = Map.of(
             "$set", Change.Kind.SET,
@@ -133,6 +137,21 @@ public final class HttpWrite {
         }
         data.put("ifMatch", NO_VERSION);
         return write.as(TYPE, data).identifiedBy(Ids.hash(write.hash(), NO_RULES));
+    }
+
+    /**
+     * Returns an update or a deletion that its entity refuses (KON-2416) unless it meets a condition, in the JSON form of a filter. An update
+     * must meet it afterwards, too. A node that does not know such writes refuses them because of {@link #NO_VERSION}.
+     */
+    @ApiStatus.Internal
+    public static Message within(Message write, JsonNode where) {
+        var data = write.data().<ObjectNode>deepCopy();
+        var own = data.putObject(WITHIN).<ObjectNode>set("where", where);
+        if (data.has("ifMatch")) {
+            own.set("ifMatch", data.get("ifMatch"));
+        }
+        // The hash stays, so that a retry is recognised after the policy or the caller's claims have changed.
+        return write.as(TYPE, data.put("ifMatch", NO_VERSION));
     }
 
     /** Whether a message is part of a write without rules, so that a rule which listens to everything must not hear it. */
@@ -233,8 +252,16 @@ public final class HttpWrite {
             case "update" -> new EntityCommand.Update(changes(data.get("changes")), false);
             default -> new EntityCommand.Delete();
         };
-        var version = (data.has(NO_RULES) ? data.get(NO_RULES) : data).get("ifMatch");
+        var version =
+                (data.has(NO_RULES) ? data.get(NO_RULES) : data.has(WITHIN) ? data.get(WITHIN) : data).get("ifMatch");
         var checked = version == null ? command : new EntityCommand.IfVersion(command, version.asLong());
+        if (data.has(WITHIN)) {
+            var condition = new EntityCommand.Require(data.get(WITHIN).get("where"));
+            return new EntityCommand.Sequence(
+                    command instanceof EntityCommand.Delete
+                            ? List.of(condition, checked)
+                            : List.of(condition, checked, condition));
+        }
         return data.has(NO_RULES) ? new EntityCommand.WithoutRules(checked) : checked;
     }
 

@@ -16,8 +16,10 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.run.RunRecord;
+import kontor.sdk.Policy;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.words.Trigger;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class Model {
     private volatile Map<String, List<RuleModel>> byType = Map.of();
     private final Map<String, List<Trigger<?>>> triggers;
     private final List<String> businesses;
+    private final Map<String, Policy> policies;
     private final List<RuleModel> wildcards;
     private final Deployment deployment;
     private final Lexicon lexicon;
@@ -47,6 +50,7 @@ public final class Model {
             Map<String, RuleModel> rules,
             Map<String, List<Trigger<?>>> triggers,
             List<String> businesses,
+            Map<String, Policy> policies,
             Deployment deployment,
             Set<String> withoutUndo) {
         this.withoutUndo = withoutUndo;
@@ -57,6 +61,7 @@ public final class Model {
         this.rules = rules;
         this.triggers = triggers;
         this.businesses = businesses;
+        this.policies = policies;
         this.wildcards = rules.values().stream()
                 .filter(rule ->
                         rule.listens() instanceof Listens.ToAny && !rule.name().equals(Names.FORWARD_RULE))
@@ -92,12 +97,12 @@ public final class Model {
         all.addAll(other.awaited());
         var joined = new Deployment(
                 other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all, other.timeline());
-        return new Model(nouns, verbs, rules, triggers, businesses, joined, withoutUndo);
+        return new Model(nouns, verbs, rules, triggers, businesses, policies, joined, withoutUndo);
     }
 
     /** Returns a copy which knows that the rules with these fingerprints register no compensation. Internal. */
     public Model withoutUndoIn(Set<String> fingerprints) {
-        return new Model(nouns, verbs, rules, triggers, businesses, deployment, fingerprints);
+        return new Model(nouns, verbs, rules, triggers, businesses, policies, deployment, fingerprints);
     }
 
     /** Whether the code that a run follows may register a compensation. Internal. */
@@ -323,6 +328,12 @@ public final class Model {
     /** The names of the businesses, in the order they were loaded. */
     public List<String> businesses() {
         return businesses;
+    }
+
+    /** Returns the policies as their authors wrote them, by name. */
+    @ApiStatus.Internal
+    public Map<String, Policy> policies() {
+        return policies;
     }
 
     /** The rules of one business by name. */

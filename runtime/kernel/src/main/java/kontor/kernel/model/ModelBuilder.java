@@ -16,6 +16,7 @@ import kontor.kernel.run.WriteRule;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.Subject;
 import kontor.sdk.builtin.AgentExchange;
@@ -35,6 +36,7 @@ public final class ModelBuilder {
     private final Map<String, RuleModel> rules = new LinkedHashMap<>();
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
+    private final Map<String, Policy> policies = new LinkedHashMap<>();
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
     private final NumberingWords numbering;
@@ -77,7 +79,14 @@ public final class ModelBuilder {
         FlowControls.requireSameInGroups(builder.rules.values());
         var alone = new Deployment("", 0, builder.lineage, Map.of(), Set.of());
         var model = new Model(
-                builder.nouns, builder.verbs, builder.rules, builder.triggers, builder.businesses, alone, Set.of());
+                builder.nouns,
+                builder.verbs,
+                builder.rules,
+                builder.triggers,
+                builder.businesses,
+                builder.policies,
+                alone,
+                Set.of());
         builder.lineage.refuseAmbiguity(model);
         return model;
     }
@@ -208,6 +217,13 @@ public final class ModelBuilder {
         }
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
         found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
+        found.policies().forEach((name, policy) -> {
+            if (policies.put(name, policy) != null) {
+                throw new KontorException(
+                        Code.INVALID_POLICY,
+                        "two policies are named " + name + "; rename the field or the class of one of them");
+            }
+        });
     }
 
     private void rule(String name, String business, Rule rule) {

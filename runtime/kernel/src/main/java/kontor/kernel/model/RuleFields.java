@@ -10,22 +10,26 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Collector;
 
-/** Finds the rules in the fields of a business and of its nested classes. */
+/** Finds the rules and policies in the fields of a business and of its nested classes. */
 final class RuleFields {
     private final Map<String, Rule> rules = new LinkedHashMap<>();
 
     private final List<List<String>> names = new ArrayList<>();
+    private final Map<String, Policy> policies = new TreeMap<>();
 
     private RuleFields() {}
 
-    /** A business and its rules by name, with all names of each rule, oldest first. */
-    record BusinessRules(Business business, Map<String, Rule> rules, List<List<String>> names) {}
+    /** A business and its rules and policies by name, with all names of each rule, oldest first. */
+    record BusinessRules(
+            Business business, Map<String, Rule> rules, List<List<String>> names, Map<String, Policy> policies) {}
 
     static BusinessRules of(Class<? extends Business> type) {
         var fields = new RuleFields();
@@ -37,7 +41,7 @@ final class RuleFields {
             return business;
         });
         fields.refuseUnassigned(type, collected.made());
-        return new BusinessRules(collected.value(), fields.rules, fields.names);
+        return new BusinessRules(collected.value(), fields.rules, fields.names, fields.policies);
     }
 
     private void nested(Class<?> outer, List<String> paths) {
@@ -48,7 +52,7 @@ final class RuleFields {
                     && Modifier.isStatic(inner.getModifiers());
             if (holds) {
                 var name = below(paths, inner, inner.getSimpleName());
-                if (hasRules(inner)) {
+                if (hasRulesOrPolicies(inner)) {
                     read(inner, instance(inner), name);
                 }
                 nested(inner, name);
@@ -63,9 +67,9 @@ final class RuleFields {
         return classes;
     }
 
-    private static boolean hasRules(Class<?> type) {
+    private static boolean hasRulesOrPolicies(Class<?> type) {
         for (var field : type.getDeclaredFields()) {
-            if (Rule.class.isAssignableFrom(field.getType())) {
+            if (Rule.class.isAssignableFrom(field.getType()) || Policy.class.isAssignableFrom(field.getType())) {
                 return true;
             }
         }
@@ -77,7 +81,10 @@ final class RuleFields {
             if (Rule.class.isAssignableFrom(field.getType())) {
                 var all = below(paths, field, field.getName());
                 names.add(all);
-                rules.put(all.getLast(), value(field, holder));
+                rules.put(all.getLast(), (Rule) value(field, holder, "rule", "on(...) or every(...)"));
+            } else if (Policy.class.isAssignableFrom(field.getType())) {
+                policies.put(paths.getLast() + "." + field.getName(), (Policy)
+                        value(field, holder, "policy", "Policy.forRole(...)"));
             }
         }
     }
@@ -91,19 +98,20 @@ final class RuleFields {
         return List.copyOf(all);
     }
 
-    private static Rule value(Field field, Object holder) {
+    private static Object value(Field field, Object holder, String kind, String expected) {
         try {
             field.setAccessible(true);
-            var rule = (Rule) field.get(holder);
-            if (rule == null) {
+            var value = field.get(holder);
+            if (value == null) {
                 throw new KontorException(
-                        Code.BUSINESS_NOT_CREATED,
-                        "the rule field " + field + " is null; give it on(...) or every(...)");
+                        Code.BUSINESS_NOT_CREATED, "the " + kind + " field " + field + " is null; give it " + expected);
             }
-            return rule;
+            return value;
         } catch (IllegalAccessException | InaccessibleObjectException e) {
             throw new KontorException(
-                    Code.BUSINESS_NOT_CREATED, "the rule field " + field + " cannot be read; make its class public", e);
+                    Code.BUSINESS_NOT_CREATED,
+                    "the " + kind + " field " + field + " cannot be read; make its class public",
+                    e);
         }
     }
 

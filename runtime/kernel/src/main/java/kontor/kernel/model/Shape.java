@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON form of a value, derived from a record's declaration. */
@@ -172,6 +173,12 @@ public sealed interface Shape {
         /** Returns a field without annotations. */
         public static FieldShape plain(String name, Shape shape, boolean required) {
             return new FieldShape(name, shape, required, false, false, false, false, null);
+        }
+
+        /** Returns a copy that need not have a value. */
+        @ApiStatus.Internal
+        public FieldShape optional() {
+            return new FieldShape(name, shape, false, indexed, secret, searchable, unique, least, evolution, form);
         }
 
         /** Returns a copy with an index. */

@@ -1,6 +1,7 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,12 @@ public record VerbModel(
     public @Nullable String subjectOf(JsonNode data) {
         var value = subject == null ? null : data.get(subject);
         return value == null || value.isNull() ? null : value.asText();
+    }
+
+    /** Whether its subject is named like the id of an entity of this noun. */
+    @ApiStatus.Internal
+    public boolean isAboutEntityOf(String noun) {
+        return "id".equals(subject) || (Character.toLowerCase(noun.charAt(0)) + noun.substring(1)).equals(subject);
     }
 
     /** Returns the answer with its {@code @Secret} components set to null. */

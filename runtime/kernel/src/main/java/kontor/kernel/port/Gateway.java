@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -15,6 +16,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.RunState;
 import kontor.kernel.schedule.ScheduleChange;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The interface of a running node for HTTP and the command line. No method blocks. */
@@ -74,6 +76,15 @@ public interface Gateway {
      * Calls the listener with each message as it is accepted, until the result is closed. The listener must not block.
      */
     AutoCloseable listen(Consumer<LoggedMessage> listener);
+
+    /**
+     * Calls the listener with the {@linkplain kontor.kernel.where.ChangeTopics topics} of durable writes on any node, until the result is
+     * closed. The notices of a node that fails may be lost. The listener must not block.
+     */
+    @ApiStatus.Internal
+    default AutoCloseable onChanges(Consumer<Set<Integer>> listener) {
+        return () -> {};
+    }
 
     /**
      * Returns the parts of the node that are not ready, each with its reason; empty if the node can accept messages.

@@ -57,6 +57,7 @@ public final class ChangeCheck {
                         wait -> report.waits().add(new ChangeReport.Wait(wait.rule(), wait.type(), wait.problem(), 0)));
         store.catalog().newest().ifPresent(newest -> compare(store.manifest(newest.id()), Manifest.of(code)));
         report.notes().addAll(data.notes());
+        comparePolicies(code);
         new TreeMap<>(store.openRuns()).forEach((rule, open) -> {
             if (open > 0) {
                 replay(rule, open, mostRuns, replay);
@@ -139,6 +140,16 @@ public final class ChangeCheck {
                 schedule(name, rule.schedule(), null);
             }
         });
+    }
+
+    private void comparePolicies(BusinessCode code) {
+        var before = store.catalog()
+                .newest()
+                .map(newest -> store.manifest(newest.id()).openings())
+                .orElse(List.of());
+        var after = code.policies().openings();
+        after.forEach(opening -> opening.beyond(before).ifPresent(report.opens()::add));
+        before.forEach(opening -> opening.beyond(after).ifPresent(report.closes()::add));
     }
 
     private void schedule(String rule, @Nullable String before, @Nullable String after) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import kontor.kernel.policy.Opening;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param schedules the schedules that are added, removed or changed
  * @param waits the waits that can never match
  * @param notes the other changes
+ * @param opens what callers may do under its policies, and could not before
+ * @param closes what they can no longer do
  */
 public record ChangeReport(
         String release,
@@ -23,7 +26,20 @@ public record ChangeReport(
         List<Data> data,
         List<Schedule> schedules,
         List<Wait> waits,
-        List<String> notes) {
+        List<String> notes,
+        List<Opening> opens,
+        List<Opening> closes) {
+    /** A report on a release whose policies are unchanged. */
+    public ChangeReport(
+            String release,
+            List<Runs> runs,
+            List<Data> data,
+            List<Schedule> schedules,
+            List<Wait> waits,
+            List<String> notes) {
+        this(release, runs, data, schedules, waits, notes, new ArrayList<>(), new ArrayList<>());
+    }
+
     /**
      * The open runs of a rule: how many continue with the new release, with their own, or with neither, and why. The
      * {@code untried} ones were not replayed, and will either move or stay.
@@ -94,6 +110,8 @@ public record ChangeReport(
                 "schedule",
                 one.rule() + ": " + Objects.requireNonNullElse(one.before(), "none") + " becomes "
                         + Objects.requireNonNullElse(one.after(), "none"))));
+        opens.forEach(one -> lines.add(line("OPENS", one.line())));
+        closes.forEach(one -> lines.add(line("closes", one.line())));
         notes.forEach(note -> lines.add(line("note", note)));
         return lines;
     }

@@ -16,6 +16,7 @@ import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.policy.Opening;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param rules its rules by name
  * @param awaited the types of messages that its code waits for
  * @param forms for each noun whose types demand more than their shapes, a hash of these demands
+ * @param openings what its policies allow; null if it has none
  */
 public record Manifest(
         Map<String, Map<String, String>> nouns,
@@ -35,7 +37,20 @@ public record Manifest(
         List<String> awaited,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        Map<String, String> forms) {
+        Map<String, String> forms,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+        List<Opening> openings) {
+    /** A manifest without policies. */
+    public Manifest(
+            Map<String, Map<String, String>> nouns,
+            Map<String, Map<String, String>> verbs,
+            Map<String, Rule> rules,
+            List<String> awaited,
+            @Nullable Map<String, String> forms) {
+        this(nouns, verbs, rules, awaited, forms, null);
+    }
+
     /** A manifest without forms, as earlier releases wrote them. */
     public Manifest(
             Map<String, Map<String, String>> nouns,
@@ -111,7 +126,8 @@ public record Manifest(
                 model.nouns().stream()
                         .filter(noun ->
                                 !noun.shape().isBuiltIn() && !formsOf(noun).isEmpty())
-                        .collect(Collectors.toMap(NounModel::name, Manifest::formsOf, (one, _) -> one, TreeMap::new)));
+                        .collect(Collectors.toMap(NounModel::name, Manifest::formsOf, (one, _) -> one, TreeMap::new)),
+                code.policies().isEmpty() ? null : code.policies().openings());
         model.nouns().stream()
                 .filter(noun -> !noun.shape().isBuiltIn())
                 .forEach(noun -> manifest.nouns.put(noun.name(), types(noun.shape())));

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The refusals that no retry can change, and whether each is a run's answer or its failure. */
 public final class Refusals {
@@ -26,5 +27,20 @@ public final class Refusals {
             case MISSING, PARTNER -> answers;
             case ANSWER -> true;
         };
+    }
+
+    /**
+     * Returns the reason for a refusal in words that an outsider may read. Only a rule's own refusal is written for its caller; others quote
+     * rows, their owners, or a partner's answer.
+     */
+    @ApiStatus.Internal
+    public static String withoutDetails(String code) {
+        if (Code.NO_ENTITY.is(code) || Code.ENTITY_DELETED.is(code)) {
+            return "something that the call needs does not exist";
+        }
+        if (Code.ENTITY_EXISTS.is(code) || Code.VALUE_TAKEN.is(code)) {
+            return "an id or a value that must be unique is taken";
+        }
+        return Code.VALUE_MISFIT.is(code) ? "a value would be outside its limits" : "the business has refused the call";
     }
 }

@@ -69,6 +69,7 @@ public final class WriteRule {
             case EntityCommand.Update update ->
                 update.changes().stream().anyMatch(change -> change.field().equals($.Task.state.name()));
             case EntityCommand.IfVersion(var then, var _) -> setsState(then);
+            case EntityCommand.Sequence(var commands) -> commands.stream().anyMatch(WriteRule::setsState);
             default -> false;
         };
     }
@@ -103,8 +104,9 @@ public final class WriteRule {
     private static int status(EntityCommand command) {
         return switch (command) {
             case EntityCommand.Create _, EntityCommand.Put _ -> 201;
-            case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Sequence _, EntityCommand.Prepare _ ->
-                200;
+            case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Prepare _ -> 200;
+            // The write follows its condition.
+            case EntityCommand.Sequence(var commands) -> status(commands.get(1));
             case EntityCommand.Delete _ -> 204;
             case EntityCommand.WithoutRules(var then) -> status(then);
             case EntityCommand.IfVersion(var then, var _) -> status(then);

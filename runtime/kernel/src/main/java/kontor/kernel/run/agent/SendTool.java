@@ -10,8 +10,8 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.message.ToolNames;
-import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Fit;
+import kontor.kernel.model.FixedValues;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.Problem;
@@ -44,7 +44,7 @@ final class SendTool<P> implements AgentTool {
     private final ShownFiles files;
     private final SentMessages sent;
     private final String by;
-    private final ObjectNode fixed = Json.object();
+    private final FixedValues fixed;
 
     SendTool(
             Verb<P> verb,
@@ -59,6 +59,7 @@ final class SendTool<P> implements AgentTool {
         this.description = description;
         this.files = files;
         this.model = sendable(verb, steps);
+        this.fixed = new FixedValues(model.shape());
         this.messages = messages;
         this.consent = new ToolConsent(verb, plan, sent, steps.journal());
         this.sent = sent;
@@ -70,7 +71,7 @@ final class SendTool<P> implements AgentTool {
         if (verb.payload() == Mail.class && !fixed.has(AUDIENCE)) {
             fix(AUDIENCE, Json.of(null));
         }
-        files.show(model.shape(), fixed);
+        files.show(model.shape(), fixed.alone());
     }
 
     private static VerbModel sendable(Verb<?> verb, Steps steps) {
@@ -96,7 +97,7 @@ final class SendTool<P> implements AgentTool {
             throw AgentTool.misuse("fixes '" + component + "' of " + verb.name() + " with a value that does not fit: "
                     + fit.problems().getFirst().detail());
         }
-        fixed.set(field.name(), fit.value());
+        fixed.fix(field.name(), fit.value());
     }
 
     @Override
@@ -134,23 +135,16 @@ final class SendTool<P> implements AgentTool {
     @Override
     public JsonNode grant() {
         var free = freeFields().stream().map(FieldShape::name).toList();
-        return Json.object().<ObjectNode>set("arguments", Json.of(free)).set("fixed", fixed);
+        return Json.object().<ObjectNode>set("arguments", Json.of(free)).set("fixed", fixed.alone());
     }
 
     @Override
     public Verdict judge(ObjectNode arguments) {
-        var whole = fixed.deepCopy();
-        for (var argument : arguments.properties()) {
-            // The shape also knows a component by its former names.
-            var field = model.shape().field(argument.getKey());
-            if (field == null || !fixed.has(field.name())) {
-                whole.set(argument.getKey(), argument.getValue());
-            } else if (!Equivalence.test(argument.getValue(), fixed.get(field.name()))) {
-                return new Stopped(
-                        Code.AGENT_CALL_FORBIDDEN, "'" + field.name() + "' is set by the business; leave it out");
-            }
+        var conflict = fixed.conflictIn(arguments);
+        if (conflict != null) {
+            return new Stopped(Code.AGENT_CALL_FORBIDDEN, "'" + conflict + "' is set by the business; leave it out");
         }
-        var fit = Fit.whole(whole, model.shape(), "");
+        var fit = Fit.whole(fixed.appliedTo(arguments), model.shape(), "");
         return fit.fits() ? judgeFitting(fit.value()) : AgentTool.misfit(fit.problems());
     }
 
@@ -188,7 +182,7 @@ final class SendTool<P> implements AgentTool {
             case Done(var value) -> new Done(shown(value));
             case Refused(var code, var detail)
             when Refusals.isAnswer(code, true) ->
-                new Refused(code, Code.REFUSED_BY_RULE.is(code) ? detail : reason(code));
+                new Refused(code, Code.REFUSED_BY_RULE.is(code) ? detail : Refusals.withoutDetails(code));
             // A command whose run has failed may be done in part, so the model must not try it again.
             case Refused failed -> throw failed.thrown();
         };
@@ -203,16 +197,5 @@ final class SendTool<P> implements AgentTool {
             files.show(model.reply(), shown);
         }
         return shown;
-    }
-
-    // Only a rule's own refusal is written for its caller. Others quote rows, their owners, or a partner's answer.
-    private static String reason(String code) {
-        if (Code.NO_ENTITY.is(code) || Code.ENTITY_DELETED.is(code)) {
-            return "something that the call needs does not exist";
-        }
-        if (Code.ENTITY_EXISTS.is(code) || Code.VALUE_TAKEN.is(code)) {
-            return "an id or a value that must be unique is taken";
-        }
-        return Code.VALUE_MISFIT.is(code) ? "a value would be outside its limits" : "the business has refused the call";
     }
 }

@@ -110,7 +110,8 @@ final class WrittenFiles {
         return switch (command) {
             case EntityCommand.IfVersion(var then, var _) -> unwrapped(then);
             case EntityCommand.WithoutRules(var then) -> unwrapped(then);
-            case EntityCommand.Sequence(var commands) -> commands;
+            case EntityCommand.Sequence(var commands) ->
+                commands.stream().flatMap(one -> unwrapped(one).stream()).toList();
             default -> List.of(command);
         };
     }

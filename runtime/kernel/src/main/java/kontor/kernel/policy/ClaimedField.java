@@ -1,0 +1,57 @@
+package kontor.kernel.policy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.model.Fit;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Shape;
+import kontor.kernel.where.Filter;
+import kontor.sdk.words.Condition.Operator;
+
+/**
+ * A field of a row or a payload that must hold one of the values of a caller's claim.
+ *
+ * @param path its name, with dots to reach into records
+ */
+record ClaimedField(String path, Shape shape, String claim) {
+    boolean isList() {
+        return shape instanceof Shape.ListOf;
+    }
+
+    /** Returns the shape that each value of the claim must have. */
+    Shape element() {
+        return shape instanceof Shape.ListOf(var element) ? element : shape;
+    }
+
+    /** Returns those values of the claim that the field can hold. */
+    List<JsonNode> values(Map<String, List<String>> claims) {
+        return claims.getOrDefault(claim, List.of()).stream()
+                .filter(value -> !value.isEmpty())
+                .map(value -> Fit.whole(Json.of(value), element(), ""))
+                .filter(Fit.Result::fits)
+                .map(Fit.Result::value)
+                .distinct()
+                .toList();
+    }
+
+    Filter filter(Map<String, List<String>> claims) {
+        var values = values(claims);
+        if (values.isEmpty()) {
+            return new Filter.Compare("id", Operator.IN, Json.list());
+        }
+        if (isList()) {
+            return new Filter.Any(values.stream()
+                    .<Filter>map(value -> new Filter.Compare(path, Operator.CONTAINS, value))
+                    .toList());
+        }
+        return values.size() == 1
+                ? new Filter.Compare(path, Operator.EQ, values.getFirst())
+                : new Filter.Compare(path, Operator.IN, Json.list().addAll(values));
+    }
+
+    /** Returns the JSON pointer of the field. */
+    String pointer() {
+        return "/" + path.replace('.', '/');
+    }
+}

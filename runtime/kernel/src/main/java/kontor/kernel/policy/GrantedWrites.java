@@ -1,0 +1,167 @@
+package kontor.kernel.policy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.message.HttpWrite;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Refusal;
+import kontor.kernel.model.FixedValues;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
+import kontor.kernel.port.Queries;
+import kontor.kernel.run.Refusals;
+import kontor.kernel.where.Filters;
+import kontor.kernel.where.Matching;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.Change;
+
+/**
+ * Builds the writes that a caller makes under a policy. An update or a deletion carries its condition to the entity, which decides it
+ * together with the write. Blocks while it reads rows.
+ */
+public final class GrantedWrites {
+    /** These refusals are about the caller's own row and values, or about an id that it has given. */
+    private static final Set<String> HARMLESS =
+            Code.ids(Code.VALUE_MISFIT, Code.OTHER_VERSION, Code.ENTITY_EXISTS, Code.INVOICE_PROTECTED);
+
+    private static final Set<String> OUTSIDE = Code.ids(Code.CONDITION_NOT_MET, Code.NO_ENTITY, Code.ENTITY_DELETED);
+
+    private final Grants grants;
+    private final Queries store;
+    private final NamedRows named;
+    private final NounModel noun;
+    private final String id;
+
+    /** Prepares the writes to one entity. */
+    public GrantedWrites(Model model, Grants grants, Queries store, NounModel noun, String id) {
+        this.grants = grants;
+        this.store = store;
+        this.named = new NamedRows(model, grants, store);
+        this.noun = noun;
+        this.id = id;
+    }
+
+    /** Returns a creation. A field that is tied to a claim with one value may be left out. Refused with KON-1656 outside the grants. */
+    public Message create(JsonNode body, HttpWrite.Asked asked) {
+        KontorException misfit = null;
+        for (var part : parts("create", grant -> grant.only() == null)) {
+            Message write;
+            try {
+                write = HttpWrite.create(noun, id, completed(part.grant(), body), asked);
+            } catch (Refusal e) {
+                misfit = misfit == null ? e : misfit;
+                continue;
+            }
+            var state = (ObjectNode) write.data().get("entity");
+            if (Matching.test(part.rows(), noun, id, new EntityState(1, asked.now(), asked.now(), false, state, ""))) {
+                named.requireReferences(part.grant(), noun.shape(), state, Json.object(), "");
+                // A precondition on a creation could only reveal the version of a foreign row.
+                return asked.ifMatch() == null ? write : refuseIfMatch();
+            }
+        }
+        throw misfit != null ? misfit : outside();
+    }
+
+    private static Message refuseIfMatch() {
+        throw new KontorException(Code.OTHER_VERSION, "a new entity has no version; leave If-Match out");
+    }
+
+    private JsonNode completed(Grant.Rows grant, JsonNode body) {
+        if (!(body instanceof ObjectNode given)) {
+            return body;
+        }
+        var state = Translation.members(noun.shape(), given);
+        var fixed = new FixedValues(noun.shape());
+        for (var field : grant.claimed()) {
+            var values = field.values(grants.claims());
+            if (values.size() == 1 && Matching.at(state, field.path()).isNull()) {
+                fixed.fix(field.path(), field.isList() ? Json.list().addAll(values) : values.getFirst());
+            }
+        }
+        return fixed.appliedTo(state);
+    }
+
+    /** Returns an update. Refused with KON-2404 for a foreign row, and with KON-1656 for a field that no grant lets the caller change. */
+    public Message update(JsonNode body, HttpWrite.Asked asked) {
+        var scope = grants.scope(noun);
+        var write = HttpWrite.update(scope.noun(), id, body, asked);
+        var changes = HttpWrite.changes(write.data().get("changes"));
+        var fields = changes.stream().map(EntityCommand.FieldChange::field).toList();
+        var parts = parts(
+                "change " + String.join(", ", fields) + " of",
+                grant -> fields.stream().allMatch(grant::covers));
+        var before = visible(scope);
+        var values = Json.object();
+        changes.stream()
+                .filter(change -> change.kind() != Change.Kind.REMOVE)
+                .forEach(change -> values.set(
+                        change.field(),
+                        change.kind() == Change.Kind.APPEND ? Json.list().add(change.value()) : change.value()));
+        named.requireReferences(parts.getFirst().grant(), noun.shape(), values, before, "");
+        return HttpWrite.within(write, Filters.json(RowScope.anyOf(parts)));
+    }
+
+    /** Returns a deletion. Refused like {@link #update}. */
+    public Message delete(HttpWrite.Asked asked) {
+        var parts = parts("delete", grant -> grant.only() == null);
+        var _ = visible(grants.scope(noun));
+        return HttpWrite.within(HttpWrite.delete(noun, id, asked), Filters.json(RowScope.anyOf(parts)));
+    }
+
+    // Nothing is stored for an attempt on a foreign row. A deleted row passes, because this may be the retry of its
+    // deletion.
+    private JsonNode visible(RowScope scope) {
+        var state = scope.read(store, id).state();
+        if (state == null) {
+            throw NamedRows.missing(noun, id, "");
+        }
+        return state;
+    }
+
+    private List<RowScope.Part> parts(String action, Predicate<Grant.Rows> suits) {
+        var parts =
+                grants.parts(grants.rows(noun.name()).filter(Grant.Rows::writes).filter(suits));
+        if (parts.isEmpty()) {
+            throw new KontorException(
+                    Code.DENIED_BY_POLICY, "no policy lets this caller " + action + " a " + noun.name());
+        }
+        return parts;
+    }
+
+    private KontorException outside() {
+        return new KontorException(
+                Code.DENIED_BY_POLICY,
+                noun.name() + " '" + id
+                        + "' is not among the rows that this caller may write, or would not be after the write; keep the fields that make it the caller's");
+    }
+
+    /** Returns the refusal of a write by its entity, without anything about other rows. */
+    public KontorException shown(Refusal refusal) {
+        var code = refusal.code();
+        if (HARMLESS.contains(code)) {
+            return refusal;
+        }
+        if (Code.VALUE_TAKEN.is(code) && !refusal.problems().isEmpty()) {
+            return Refusal.at(
+                    code,
+                    refusal.problems().getFirst().pointer(),
+                    "the value must be unique, and is taken; choose another one");
+        }
+        if (!OUTSIDE.contains(code)) {
+            return new KontorException(code, Refusals.withoutDetails(code));
+        }
+        var now = grants.scope(noun).read(store, id);
+        if (now.state() == null) {
+            return NamedRows.missing(noun, id, "");
+        }
+        return Code.CONDITION_NOT_MET.is(code) ? outside() : refusal;
+    }
+}

@@ -1,0 +1,147 @@
+package kontor.kernel.policy;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The policies of a release, checked against its nouns and verbs. */
+public final class Policies {
+    private final Model model;
+    private final List<Grant> grants = new ArrayList<>();
+    private final Set<String> roles = new TreeSet<>();
+    private final Set<String> claims = new TreeSet<>();
+
+    /** Refused with KON-1135 if a policy does not fit. */
+    public Policies(Model model) {
+        this.model = model;
+        model.policies().forEach((name, policy) -> {
+            grants.addAll(PolicyReader.read(model, name, policy));
+            Optional.ofNullable(policy.role()).ifPresent(roles::add);
+        });
+        grants.forEach(grant -> grant.claimed().forEach(field -> claims.add(field.claim())));
+        grants.forEach(this::refuseUnreadableSubject);
+    }
+
+    private void refuseUnreadableSubject(Grant grant) {
+        if (grant instanceof Grant.Sends sends) {
+            for (var noun : sends.about().values()) {
+                if (!reads(grant.role(), noun)) {
+                    throw new KontorException(
+                            Code.INVALID_POLICY,
+                            "the policy " + grant.policy() + " sends "
+                                    + sends.verb().name() + " about a " + noun.name()
+                                    + ", but its own role reads none; add reads($." + noun.name()
+                                    + ") with the rows that the verb may be about");
+                }
+            }
+        }
+    }
+
+    private boolean reads(@Nullable String role, NounModel noun) {
+        return grants.stream()
+                .anyMatch(grant -> grant instanceof Grant.Rows rows
+                        && Objects.equals(rows.role(), role)
+                        && rows.noun().name().equals(noun.name()));
+    }
+
+    public boolean isEmpty() {
+        return model.policies().isEmpty();
+    }
+
+    /** Returns the roles that the policies declare. */
+    public Set<String> roles() {
+        return roles;
+    }
+
+    /** Returns the names of the claims that the policies use. */
+    public Set<String> claims() {
+        return claims;
+    }
+
+    /** Returns the names of the claims that the policies of a role use. */
+    public Set<String> claimsOf(String role) {
+        return claimedBy(role).map(ClaimedField::claim).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Stream<ClaimedField> claimedBy(String role) {
+        return grants.stream().filter(grant -> role.equals(grant.role())).flatMap(grant -> grant.claimed().stream());
+    }
+
+    /** Returns the grants of a caller. {@code readsWhole} says whether a permission lets it read all rows of a noun. */
+    public Grants of(
+            Collection<String> callerRoles, Map<String, List<String>> callerClaims, Predicate<String> readsWhole) {
+        var own = grants.stream().filter(grant -> grant.role() == null || callerRoles.contains(grant.role()));
+        return new Grants(own.toList(), callerClaims, readsWhole);
+    }
+
+    /** Returns each grant in words. */
+    public List<Opening> openings() {
+        return grants.stream().map(Opening::of).distinct().toList();
+    }
+
+    /** Returns warnings (KON-1136) about policies that are safe, but slow or without their intended effect. */
+    public List<String> warnings() {
+        return grants.stream()
+                .flatMap(grant -> Stream.concat(missingIndex(grant), unreadableReferences(grant))
+                        .map(problem -> Code.DOUBTFUL_POLICY + " the policy " + grant.policy() + " " + problem))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<String> missingIndex(Grant grant) {
+        if (!(grant instanceof Grant.Rows rows)
+                || rows.claimed().isEmpty()
+                || rows.claimed().stream().anyMatch(field -> isIndexed(rows.noun(), field))) {
+            return Stream.empty();
+        }
+        var field = rows.claimed().getFirst();
+        var canBeIndexed = !field.isList() && !field.path().contains(".") && !isPersonal(rows.noun(), field);
+        return Stream.of(
+                "selects " + rows.noun().name() + " by '" + field.path()
+                        + "', which has no index, so each request may read all rows; "
+                        + (canBeIndexed
+                                ? "mark it @Indexed"
+                                : "with many rows, select them by a String or Ref of the noun itself that is @Indexed and not @Personal"));
+    }
+
+    private boolean isIndexed(NounModel noun, ClaimedField claimed) {
+        var field = noun.shape().field(claimed.path());
+        return claimed.path().equals("id")
+                || (field != null && field.indexed() && !claimed.isList() && !isPersonal(noun, claimed));
+    }
+
+    private boolean isPersonal(NounModel noun, ClaimedField field) {
+        var layout = model.personal().ofNoun(noun.name());
+        return layout != null && layout.covers(field.path());
+    }
+
+    private Stream<String> unreadableReferences(Grant grant) {
+        var references = switch (grant) {
+            case Grant.Rows rows ->
+                References.declaredBy(rows.noun().shape()).entrySet().stream()
+                        .filter(reference -> rows.writes() && rows.covers(reference.getKey()));
+            case Grant.Sends sends -> References.declaredBy(sends.verb().shape()).entrySet().stream();
+        };
+        return references
+                .filter(reference ->
+                        grant.claimed().stream().noneMatch(field -> field.path().equals(reference.getKey())))
+                .flatMap(reference -> Stream.ofNullable(model.noun(reference.getValue()))
+                        .filter(noun -> !reads(grant.role(), noun) && !reads(null, noun))
+                        .map(noun -> "lets callers set '" + reference.getKey() + "', which refers to a " + noun.name()
+                                + ", but its role reads none, so every id is refused; add reads($." + noun.name()
+                                + ")"));
+    }
+}

@@ -1,0 +1,143 @@
+package kontor.sdk;
+
+import java.util.List;
+import java.util.stream.Stream;
+import kontor.sdk.spi.PolicyClause;
+import kontor.sdk.words.Field;
+import kontor.sdk.words.Noun;
+import kontor.sdk.words.Verb;
+import kontor.sdk.words.Where;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Row-level security: the rows and fields that a role reads and writes, and the verbs that it sends, depending on the caller's claims. A
+ * policy is a field of a {@link Business}, like a rule:
+ *
+ * <pre>{@code
+ * final Policy buyers = Policy.forRole("buyer")
+ *     .reads($.Order).whose($.Order.buyer, "sub")
+ *     .sends($.Order.hold).fixing("buyer", "sub");
+ * }</pre>
+ *
+ * <p>Anything that no policy or permission allows is denied. Policies restrict callers, not rules. Every method returns a copy. A policy
+ * that does not fit its nouns and verbs is refused when the business is loaded (KON-1135).
+ */
+public sealed class Policy {
+    private final @Nullable String role;
+    private final List<PolicyClause> clauses;
+
+    private Policy(@Nullable String role, List<PolicyClause> clauses) {
+        this.role = role;
+        this.clauses = clauses;
+    }
+
+    private Policy(Policy before, PolicyClause next) {
+        this(
+                before.role,
+                Stream.concat(before.clauses.stream(), Stream.of(next)).toList());
+    }
+
+    /** Declares a role, which API keys, tokens and people can then have. Several policies for one role add up. */
+    public static Policy forRole(String role) {
+        return new Policy(String.valueOf(role), List.of());
+    }
+
+    /** Begins a policy for all callers, including those without a credential. It can allow reading and sending, but not writing. */
+    public static Policy forAnyone() {
+        return new Policy(null, List.of());
+    }
+
+    /** Allows reading the rows of a noun. */
+    public <E> Rows<E> reads(Noun<E> noun) {
+        return reads(noun, new Where<>(List.of()));
+    }
+
+    /** Allows reading the rows of a noun that meet a condition. */
+    public <E> Rows<E> reads(Noun<E> noun, Where<E> where) {
+        return new Rows<>(this, new PolicyClause.Rows(noun, where, false));
+    }
+
+    /** Allows reading, creating, changing and deleting the rows of a noun. */
+    public <E> Rows<E> writes(Noun<E> noun) {
+        return writes(noun, new Where<>(List.of()));
+    }
+
+    /** Like {@link #writes(Noun)}, for the rows that meet a condition both before and after the write. */
+    public <E> Rows<E> writes(Noun<E> noun, Where<E> where) {
+        return new Rows<>(this, new PolicyClause.Rows(noun, where, true));
+    }
+
+    /** Allows sending an event, an action or a command, and receiving its answer. */
+    public Sends sends(Verb<?> verb) {
+        return new Sends(this, new PolicyClause.Sends(verb));
+    }
+
+    /** Returns the role, or null if the policy is for anyone. */
+    @ApiStatus.Internal
+    public @Nullable String role() {
+        return role;
+    }
+
+    /** Returns the calls that have built this policy, in order. */
+    @ApiStatus.Internal
+    public List<PolicyClause> clauses() {
+        return clauses;
+    }
+
+    /** A policy whose last {@code reads} or {@code writes} can be restricted. */
+    public static final class Rows<E> extends Policy {
+        private Rows(Policy before, PolicyClause next) {
+            super(before, next);
+        }
+
+        /**
+         * Restricts it to the rows in which a field equals one of the values of a claim. The field is a text, a reference or an enum, or
+         * a list of these that must contain the value. A missing or empty claim matches no row.
+         */
+        public Rows<E> whose(Field<E, ?> field, String claim) {
+            return whose(field.name(), claim);
+        }
+
+        /** Like {@link #whose(Field, String)}, for a field inside a record, such as {@code customer.id}. */
+        public Rows<E> whose(String field, String claim) {
+            return new Rows<>(this, new PolicyClause.Whose(field, claim));
+        }
+
+        /**
+         * Restricts it to some fields. The id, the version and the two times of a row are always visible. After {@code writes}, it allows
+         * changing these fields, but neither creating nor deleting a row.
+         */
+        @SafeVarargs
+        public final Rows<E> only(Field<E, ?>... fields) {
+            return new Rows<>(
+                    this,
+                    new PolicyClause.Only(Stream.of(fields).map(Field::name).toList()));
+        }
+    }
+
+    /** A policy whose last {@code sends} can be restricted. */
+    public static final class Sends extends Policy {
+        private Sends(Policy before, PolicyClause next) {
+            super(before, next);
+        }
+
+        /**
+         * Sets a component of the payload from a claim, and refuses any other value. If the claim has several values, the caller must give
+         * one of them. Dots reach into a record, as in {@code customer.id}.
+         */
+        public Sends fixing(String component, String claim) {
+            return new Sends(this, new PolicyClause.Fixing(component, claim));
+        }
+
+        /** Requires the message's subject to be the id of a row that this role may read. */
+        public Sends about(Noun<?> noun) {
+            return about("", noun);
+        }
+
+        /** Requires a component, if it has a value, to be the id of a row that this role may read, or a list of such ids. */
+        public Sends about(String component, Noun<?> noun) {
+            return new Sends(this, new PolicyClause.About(component, noun));
+        }
+    }
+}
