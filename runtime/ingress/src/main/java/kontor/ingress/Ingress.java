@@ -21,11 +21,11 @@ import kontor.ingress.metrics.PrometheusMetrics;
 import kontor.ingress.metrics.Sampler;
 import kontor.ingress.openapi.OpenApiRoutes;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.EntityVersions;
 import kontor.ingress.routes.IdGenerator;
 import kontor.ingress.routes.Submitter;
 import kontor.ingress.routes.entities.DbRoutes;
 import kontor.ingress.routes.entities.DecisionRoutes;
-import kontor.ingress.routes.entities.EntityVersions;
 import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
@@ -34,6 +34,8 @@ import kontor.ingress.routes.entities.TransactionRoutes;
 import kontor.ingress.routes.entities.VerbRoutes;
 import kontor.ingress.routes.entities.VerifyRoutes;
 import kontor.ingress.routes.entities.WriteRoutes;
+import kontor.ingress.routes.live.LiveQueries;
+import kontor.ingress.routes.live.LiveRoutes;
 import kontor.ingress.routes.messages.ApiCallers;
 import kontor.ingress.routes.messages.ApiRoutes;
 import kontor.ingress.routes.messages.ApiTokens;
@@ -85,6 +87,8 @@ public final class Ingress implements AutoCloseable {
     private final ActiveRequests activeRequests = new ActiveRequests();
     private final PrometheusMetrics metrics;
     private final EventStreams streams;
+    private final EventStreams liveStreams;
+    private final LiveRoutes.Shared live;
     private final Sampler sampler;
     private final HttpPort port;
     private final RequestHandler handler;
@@ -118,6 +122,7 @@ public final class Ingress implements AutoCloseable {
         this.provider = oidc == null ? null : new OidcClient(oidc, clock);
         this.metrics = new PrometheusMetrics(meters.registry());
         this.streams = new EventStreams(settings.limits().streams());
+        this.liveStreams = new EventStreams(settings.limits().liveQueries());
         var submitter = new Submitter(gateway, settings.limits().waiters());
         var ids = new IdGenerator(clock);
         var verifier = settings.jwt() == null ? null : new JwtVerifier(settings.jwt(), clock);
@@ -127,8 +132,9 @@ public final class Ingress implements AutoCloseable {
         metrics.gauge("http.waiters", "Requests that wait for their runs", submitter::waiting);
         metrics.gauge("http.streams", "Event streams that are open", streams::count);
         metrics.gauge("http.in.flight", "Requests that are being answered", activeRequests::count);
+        this.live = live(gateway);
         var rateLimiter = new RateLimiter(settings.limits().perSecond(), System::nanoTime);
-        var guard = new RequestGuard(settings, rateLimiter, authenticator);
+        var guard = new RequestGuard(settings, rateLimiter, anonymous, authenticator);
         this.sampler = new Sampler(
                 () -> allMetrics(gateway, store),
                 metrics.latencies(),
@@ -146,6 +152,17 @@ public final class Ingress implements AutoCloseable {
         };
         this.handler = new RequestHandler(
                 routers.apply(first), guard, activeRequests, metrics, port.watchdog, settings.madeUp());
+    }
+
+    private LiveRoutes.Shared live(Gateway gateway) {
+        var queries = new LiveQueries(gateway::onChanges);
+        metrics.gauge("http.live.queries", "Live queries that are open", liveStreams::count);
+        metrics.gauge("http.live.distinct", "Different reads among the open live queries", queries::distinct);
+        metrics.gauge("http.live.bytes", "Size of the results that live queries hold", queries::bytes);
+        metrics.counterOrGauge(
+                "http.live.evaluations_total", "Reads that live queries have made", queries::evaluations);
+        return new LiveRoutes.Shared(
+                queries, liveStreams, authenticator, settings.limits().liveQueriesPerCaller());
     }
 
     /** Loads the server's classes on another thread, so that a later start is faster. */
@@ -273,13 +290,13 @@ public final class Ingress implements AutoCloseable {
     // The order matters: if two patterns match a path, the earlier one wins.
     private List<Route> routes(ApiContext context, RateLimiter rateLimiter, Embedder embedder, Deployed deployed) {
         var versions = new EntityVersions(context.store());
-        var writes = new WriteRoutes(context, versions);
+        var writes = new WriteRoutes(context);
         var does = deployed.does();
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(context, streams, authenticator).routes());
         routes.addAll(new EventsRoutes(context, tokens).routes());
-        routes.addAll(new SearchRoutes(context::noun, context.store(), embedder).routes());
-        routes.addAll(new DbRoutes(context, versions).routes());
+        routes.addAll(new SearchRoutes(context::rows, embedder).routes());
+        routes.addAll(new DbRoutes(context, live.next()).routes());
         routes.addAll(writes.routes());
         routes.addAll(new ImportRoutes(context).routes());
         routes.addAll(new TableRoutes(context).routes());
@@ -318,7 +335,7 @@ public final class Ingress implements AutoCloseable {
         }
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
-        routes.addAll(new SignInRoutes(context, authenticator.keys(), provider).routes());
+        routes.addAll(new SignInRoutes(context, authenticator.keys(), authenticator.policies(), provider).routes());
         routes.addAll(new ConsoleRoutes().routes());
         routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());
@@ -347,6 +364,7 @@ public final class Ingress implements AutoCloseable {
     public void stopAccepting() {
         activeRequests.close();
         streams.close();
+        liveStreams.close();
     }
 
     /** Waits up to ten seconds for the requests in progress, then stops. */

@@ -95,6 +95,8 @@ public record IngressSettings(
      * @param waiters the maximum number of requests that wait for runs at a time
      * @param streams the maximum number of open event streams
      * @param perSecond the requests per second that one caller may send; 0 for no limit
+     * @param liveQueries the maximum number of open live queries
+     * @param liveQueriesPerCaller the maximum for one caller that may not read everything
      */
     public record Limits(
             int envelope,
@@ -105,11 +107,40 @@ public record IngressSettings(
             List<String> apiHeaders,
             int waiters,
             int streams,
-            int perSecond) {
+            int perSecond,
+            int liveQueries,
+            int liveQueriesPerCaller) {
         private static final int DEFAULT_CONNECTIONS = 10_000;
+        private static final int DEFAULT_LIVE_QUERIES = 5_000;
+        private static final int DEFAULT_LIVE_QUERIES_PER_CALLER = 500;
 
         public Limits {
             apiHeaders = List.copyOf(apiHeaders);
+        }
+
+        /** Creates limits with the default numbers of live queries. */
+        public Limits(
+                int envelope,
+                int batchBytes,
+                int batchEvents,
+                int headerBytes,
+                int connections,
+                List<String> apiHeaders,
+                int waiters,
+                int streams,
+                int perSecond) {
+            this(
+                    envelope,
+                    batchBytes,
+                    batchEvents,
+                    headerBytes,
+                    connections,
+                    apiHeaders,
+                    waiters,
+                    streams,
+                    perSecond,
+                    DEFAULT_LIVE_QUERIES,
+                    DEFAULT_LIVE_QUERIES_PER_CALLER);
         }
 
         /**
@@ -157,6 +188,7 @@ public record IngressSettings(
         if (jwt != null) {
             jwt.check();
         }
+        access.issuers().forEach(IngressSettings::check);
         if (open() && !closed && !isLoopback()) {
             throw new KontorException(
                     Code.UNSAFE_ADDRESS,
@@ -172,6 +204,17 @@ public record IngressSettings(
                                 + " are needed, as from: openssl rand -hex 32");
             }
         });
+    }
+
+    private static void check(AccessSettings.Issuer issuer) {
+        try {
+            issuer.tokens().check();
+        } catch (KontorException e) {
+            throw new KontorException(
+                    Code.INVALID_JWT_SETTINGS,
+                    String.valueOf(e.getMessage()).replace("http.jwt", "http.issuers." + issuer.name()),
+                    e);
+        }
     }
 
     boolean isLoopback() {

@@ -7,7 +7,7 @@ import { Caller, Gate, may } from "./access.js";
 import { Keys } from "./keys.js";
 import { Overview } from "./overview.js";
 import { Rules } from "./rules.js";
-import { EventList, EventPage } from "./events.js";
+import { EventList, EventPage, SendOnly } from "./events.js";
 import { RunList, RunPage } from "./runs.js";
 import { Schedules } from "./schedules.js";
 import { Forecast } from "./forecast.js";
@@ -70,7 +70,7 @@ function page({ parts, query }) {
     case "rules":
       return h(Rules, { query });
     case "events":
-      return id ? h(EventPage, { id, key: id }) : h(EventList, { query });
+      return id ? h(EventPage, { id, key: id }) : h(may("send") && !may("messages") ? SendOnly : EventList, { query });
     case "runs":
       return id ? h(RunPage, { id, key: id }) : h(RunList, { query });
     case "schedules":

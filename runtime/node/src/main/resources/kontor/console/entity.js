@@ -100,7 +100,7 @@ export function Entity({ noun, id, linked }) {
   const name = now?.state ? nameOf(now.state) : "";
   return h(
     Page,
-    { title: `${noun} ${id}`, actions: [edit, h(Action, { label: "Replay", title: "Fold the history through today's code and compare", run: async () => setReplayed(await post(`${path}/replay`)) })] },
+    { title: `${noun} ${id}`, actions: [edit, layout?.restricted ? null : h(Action, { label: "Replay", title: "Fold the history through today's code and compare", run: async () => setReplayed(await post(`${path}/replay`)) })] },
     h("p", { class: "faint trail" }, h("a", { href: link.noun(noun) }, `← ${noun}`), name ? ` · ${short(name, 120)}` : ""),
     editing ? h(Editor, { noun, layout, row: editing, onSaved: saved, onClose: () => setEditing(null) }) : null,
     h(Failure, { error: error || lost || unread }),
@@ -129,7 +129,7 @@ export function Entity({ noun, id, linked }) {
         null,
         may("everything") ? h(Next, { id }) : null,
         h("h2", null, "History"),
-        h("ol", { class: "timeline", reversed: true }, listed.map((one) => h(HistoryEntry, { key: one.version, path, id, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
+        h("ol", { class: "timeline", reversed: true }, listed.map((one) => h(HistoryEntry, { key: one.version, path, id, restricted: layout?.restricted, event: one, now: one.version === at, onChoose: () => setVersion(one.version) }))),
         first > 1 ? h("p", null, h("button", { onClick: earlier }, "Load earlier versions"), h("span", { class: "faint" }, ` before ${first}`)) : null,
       ),
     ),
@@ -156,7 +156,7 @@ function show(value) {
   return typeof value === "object" && !isNumber(value) ? h("code", null, text(value)) : String(value);
 }
 
-function HistoryEntry({ path, id, event, now, onChoose }) {
+function HistoryEntry({ path, id, restricted, event, now, onChoose }) {
   const changed = Object.entries(event.change || {}).filter(([name]) => event.version > 1 || name !== "id");
   return h(
     "li",
@@ -164,7 +164,8 @@ function HistoryEntry({ path, id, event, now, onChoose }) {
     h("button", { class: "plain", onClick: onChoose, "aria-pressed": String(now) }, h("strong", null, `${event.version} · ${event.event}`)),
     " ",
     h(Time, { at: event.time }),
-    h("div", null, "because of ", h(Cause, { cause: event.cause ? { ...event.cause, by: event.by || event.cause.by } : null })),
+    // Under a policy, an entry names no cause, and no caller but the reader.
+    restricted ? (event.by ? h("div", null, "by you") : null) : h("div", null, "because of ", h(Cause, { cause: event.cause ? { ...event.cause, by: event.by || event.cause.by } : null })),
     changed.length ? h("div", { class: "faint" }, changed.slice(0, 8).map(([name, value]) => h("div", { key: name }, `${name}: `, show(value))), changed.length > 8 ? `and ${changed.length - 8} more` : null) : null,
     event.transaction && now ? [h("div", { title: event.transaction }, "In the same transaction:"), h(OtherChanges, { path, id, event })] : null,
     event.transaction && !now ? h("button", { onClick: onChoose }, "Show the transaction") : null,

@@ -65,7 +65,7 @@ function Send({ open, onClose, first }) {
       raw !== null ? h("label", null, "JSON", h("textarea", { rows: 12, value: raw, onInput: (e) => setRaw(e.target.value) })) : null,
       h(Failure, { error: state.error }),
       state.answer
-        ? h("p", { class: "note", role: "status" }, "Accepted: ", h("a", { href: link.event(state.answer.id), onClick: onClose }, state.answer.id), " ",
+        ? h("p", { class: "note", role: "status" }, "Accepted: ", may("messages") ? h("a", { href: link.event(state.answer.id), onClick: onClose }, state.answer.id) : state.answer.id, " ",
             (state.answer.runs || []).map((run) => h("a", { key: run.id, href: link.run(run.id), onClick: onClose }, run.rule, " ", run.state ? h(State, { state: run.state }) : null, " ")))
         : null,
       state.answer?.result !== undefined && state.answer?.result !== null ? h(Json, { value: state.answer.result }) : null,
@@ -77,6 +77,17 @@ function Send({ open, onClose, first }) {
         h("button", { type: "button", onClick: onClose }, "Close"),
       ),
     ),
+  );
+}
+
+/** The page of a caller that may send events, but not read the log. */
+export function SendOnly({ query }) {
+  const [sending, setSending] = useState(query.send !== undefined);
+  return h(
+    Page,
+    { title: "Events", actions: [h("button", { class: "primary", onClick: () => setSending(true) }, "Send an event …")] },
+    h(Send, { open: sending, onClose: () => setSending(false), first: query.send }),
+    h("p", { class: "faint" }, "Your roles let you send events, but not read the log of all events."),
   );
 }
 

@@ -4,6 +4,19 @@ import { useState } from "./lib/hooks.js";
 import { encode, get, key, post, setKey } from "./api.js";
 import { Action, Failure, Page, State, Table, Time, h, useLoad } from "./ui.js";
 
+/** Reads "org=jazz, org=rock" as { org: ["jazz", "rock"] }. */
+function claimsIn(text) {
+  const claims = new Map();
+  for (const claim of text.split(",").filter((one) => one.trim())) {
+    const [name, ...value] = claim.split("=");
+    if (!value.length) throw new Error(`The claim "${claim.trim()}" has no value. Write it as org=jazz.`);
+    claims.set(name.trim(), [...(claims.get(name.trim()) || []), value.join("=").trim()]);
+  }
+  return Object.fromEntries(claims);
+}
+
+const claimsOf = (item) => Object.entries(item.claims || {}).flatMap(([name, values]) => values.map((value) => `${name}=${value}`));
+
 function Add({ onMade }) {
   const [error, setError] = useState(null);
   const add = async (event) => {
@@ -12,7 +25,7 @@ function Add({ onMade }) {
     const given = new FormData(form);
     const roles = given.get("roles").split(",").map((role) => role.trim()).filter(Boolean);
     try {
-      onMade(await post("/keys", { name: given.get("name").trim(), roles }));
+      onMade(await post("/keys", { name: given.get("name").trim(), roles, claims: claimsIn(given.get("claims")) }));
       setError(null);
       form.reset();
     } catch (e) {
@@ -25,6 +38,7 @@ function Add({ onMade }) {
       { class: "filters", onSubmit: add },
       h("label", null, "Name", h("input", { name: "name", required: true, autocomplete: "off" })),
       h("label", null, "Roles", h("input", { name: "roles", required: true, autocomplete: "off", size: 30, placeholder: "reader, write:Customer.signup" })),
+      h("label", null, "Claims", h("input", { name: "claims", autocomplete: "off", placeholder: "org=jazz" })),
       h("button", { class: "primary" }, "Add key"),
     ),
     h(Failure, { error }),
@@ -66,6 +80,7 @@ export function Keys() {
           { class: "note", role: "status" },
           `The key of ${made.name}, shown only now: `,
           h("code", { class: "secret" }, made.key),
+          made.missingClaims ? ` Its policies match no row without the claim ${made.missingClaims.join(", ")}.` : null,
           made.open ? " This node accepts local requests without a key until it has a key with the role admin." : null,
         )
       : null,
@@ -73,14 +88,14 @@ export function Keys() {
       columns: [{ title: "Name" }, { title: "Kind" }, { title: "Roles" }, { title: "State" }, { title: "Last change" }, { title: "Expires" }, { title: "" }],
       rows: data.items.map((item) => ({
         key: `${item.kind} ${item.name}`,
-        cells: [item.name, item.kind, item.roles.join(", "), h(State, { state: item.state }), lastChange(item), h(Time, { at: item.expiresAt }), actions(item)],
+        cells: [item.name, item.kind, [...item.roles, ...claimsOf(item)].join(", "), h(State, { state: item.state }), lastChange(item), h(Time, { at: item.expiresAt }), actions(item)],
       })),
       empty: "No keys yet.",
     }),
     h("h2", null, "Roles"),
     h(Table, {
       columns: [{ title: "Role" }, { title: "Permissions" }],
-      rows: (roles?.items || []).map((one) => ({ key: one.role, cells: [one.role, one.permissions.map((permission) => [h("code", null, permission), " "])] })),
+      rows: (roles?.items || []).map((one) => ({ key: one.role, cells: [one.role, one.permissions.length ? one.permissions.map((permission) => [h("code", null, permission), " "]) : "As its policy says"] })),
     }),
   );
 }

@@ -36,7 +36,7 @@ export function Nouns() {
 
 const operators = [
   ["$eq", "is"], ["$ne", "is not"], ["$gte", "at least"], ["$lte", "at most"], ["$gt", "above"], ["$lt", "below"],
-  ["$startsWith", "starts with"], ["$contains", "contains"], ["$exists", "exists"],
+  ["$startsWith", "starts with"], ["$contains", "contains"], ["$matches", "contains, in any case"], ["$exists", "exists"],
 ];
 
 const truths = { true: true, yes: true, false: false, no: false };

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +18,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.ScheduleRow;
@@ -211,6 +213,11 @@ final class LocalGateway implements Gateway {
     @Override
     public AutoCloseable listen(Consumer<LoggedMessage> listener) {
         return node.feed().listen(listener);
+    }
+
+    @Override
+    public AutoCloseable onChanges(Consumer<Set<Integer>> listener) {
+        return node.changes().listen(listener);
     }
 
     @Override

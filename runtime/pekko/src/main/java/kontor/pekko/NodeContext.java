@@ -2,6 +2,7 @@ package kontor.pekko;
 
 import java.time.Clock;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
@@ -9,6 +10,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Write;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -24,6 +26,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param stamps the logical clock that orders messages
  * @param settings how the node runs
  * @param feed the listeners to accepted messages
+ * @param changes the listeners to written entities
  * @param awaited the message types that runs wait for
  * @param status the node's state and metrics
  * @param ownership the epochs of the node's shards
@@ -45,6 +48,7 @@ record NodeContext(
         LogicalClock stamps,
         NodeSettings settings,
         MessageFeed feed,
+        ChangeFeed changes,
         AwaitedTypes awaited,
         NodeStatus status,
         Ownership ownership,
@@ -57,6 +61,11 @@ record NodeContext(
         NodePause pause) {
     Model model() {
         return models.get();
+    }
+
+    /** Stores a write, and tells the live queries about it. */
+    CompletionStage<Void> write(Write write) {
+        return changes.after(write, store.write(write));
     }
 
     boolean isPaused() {

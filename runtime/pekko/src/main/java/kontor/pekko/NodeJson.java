@@ -65,6 +65,8 @@ final class NodeJson {
                 new NamedType(PeerMessage.Stepped.class, "stepped"),
                 new NamedType(PeerMessage.Command.class, "command"),
                 new NamedType(PeerMessage.Started.class, "started"),
+                new NamedType(PeerMessage.Listening.class, "listening"),
+                new NamedType(PeerMessage.Changed.class, "changed"),
                 new NamedType(PeerMessage.Report.class, "report"));
         mapper.registerModule(references(system));
         return mapper;

@@ -40,4 +40,10 @@ sealed interface PeerMessage {
      * @param busy whether it has so much traffic that callers would notice if many shards moved at once
      */
     record Report(NodeReports.Phase phase, boolean busy) implements PeerMessage {}
+
+    /** The sending node has live queries, and asks for {@link Changed}. */
+    record Listening() implements PeerMessage {}
+
+    /** The topics of writes that the sending node has stored. */
+    record Changed(List<Integer> topics) implements PeerMessage {}
 }

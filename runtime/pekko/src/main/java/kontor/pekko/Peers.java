@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +37,7 @@ final class Peers {
     private final LocalShards localShards;
     private final Homes homes;
     private final NodeReports reports;
+    private final ChangeFeed changes;
     private final Duration stepPatience;
     private final Function<EntityRequest, CompletionStage<EntityAnswer>> entities;
     private final Map<Long, CompletableFuture<PeerMessage>> unanswered = new ConcurrentHashMap<>();
@@ -51,6 +53,7 @@ final class Peers {
             LocalShards localShards,
             Homes homes,
             NodeReports reports,
+            ChangeFeed changes,
             Duration stepPatience,
             Function<EntityRequest, CompletionStage<EntityAnswer>> entities) {
         this.system = system;
@@ -59,6 +62,7 @@ final class Peers {
         this.localShards = localShards;
         this.homes = homes;
         this.reports = reports;
+        this.changes = changes;
         this.stepPatience = stepPatience;
         this.entities = entities;
     }
@@ -158,6 +162,8 @@ final class Peers {
             case PeerMessage.Command(var shard, var command) -> routeTo(shard).tell(new Routed.Command(shard, command));
             case PeerMessage.Started(var shard) -> homes.started(shard, sender);
             case PeerMessage.Report report -> reports.put(sender, report);
+            case PeerMessage.Listening _ -> changes.listening(sender);
+            case PeerMessage.Changed(var topics) -> changes.deliver(Set.copyOf(topics));
         }
     }
 

@@ -227,6 +227,7 @@ public final class PekkoNode implements AutoCloseable {
         var homes = new Homes();
         var status = new NodeStatus(settings.shards(), meters);
         var bundles = new Bundles(system, model);
+        var changes = new ChangeFeed(model::get, new ChangeFeed.Links(bundles::send, bundles::broadcast));
         var peers = new Peers(
                 system,
                 region,
@@ -234,6 +235,7 @@ public final class PekkoNode implements AutoCloseable {
                 localShards,
                 homes,
                 reports,
+                changes,
                 settings.patience(),
                 request -> context.thenCompose(node -> EntityCall.arrived(node, request)));
         bundles.listen(peers::receive);
@@ -247,6 +249,7 @@ public final class PekkoNode implements AutoCloseable {
                 stamps,
                 settings,
                 new MessageFeed(store),
+                changes,
                 new AwaitedTypes(),
                 status,
                 new Ownership(store, model.releases()),
@@ -283,6 +286,11 @@ public final class PekkoNode implements AutoCloseable {
     // Shard actors are started and kept running from outside: they have timers to fire and envelopes to resend.
     private void wake() {
         PeriodicTask.start(system, "waking the shards", Duration.ofSeconds(1), this::nudge);
+        PeriodicTask.start(
+                system,
+                "following changes",
+                Duration.ofSeconds(1),
+                () -> context.changes().tick(context.store().erasures()));
         if (context.settings().clustered()) {
             context.feed().poll(context);
             context.homes().onStarted(context.traffic()::started);

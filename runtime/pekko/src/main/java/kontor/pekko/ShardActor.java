@@ -268,7 +268,7 @@ final class ShardActor {
         @Override
         public void write(ShardRecord record) {
             idleNudges = 0;
-            lastWrite = node.store().write(record);
+            lastWrite = node.write(record);
             lastWrite.whenComplete((_, failure) ->
                     self.tell(new Task(failure == null ? () -> written(record) : () -> refused(record, failure))));
         }

@@ -80,6 +80,11 @@ final class PeersTest {
                     new LocalShards(),
                     homes,
                     new NodeReports(),
+                    new ChangeFeed(
+                            () -> {
+                                throw new AssertionError("nothing is written");
+                            },
+                            new ChangeFeed.Links(bundles::send, bundles::broadcast)),
                     FaultyNode.TIMEOUT,
                     _ -> new CompletableFuture<>());
             bundles.listen(peers::receive);

@@ -31,6 +31,7 @@ import kontor.examples.vocabulary.Return;
 import kontor.examples.vocabulary.Support;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.NewReturn;
@@ -49,6 +50,15 @@ public final class EcommerceBusiness implements Business {
     public String name() {
         return "Acme Shop";
     }
+
+    // What customers may do from their browsers; see page/index.html
+    final Policy customers = Policy.forRole("customer")
+            .reads($.Order)
+            .whose($.Order.buyer, "sub")
+            .reads($.Product, where($.Product.status.not(RETIRED)))
+            .only($.Product.name, $.Product.price, $.Product.inventory)
+            .sends($.Support.ask)
+            .fixing("customer", "sub");
 
     // Catalog management
     static final class Catalog {

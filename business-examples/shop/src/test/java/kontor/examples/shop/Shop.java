@@ -102,7 +102,8 @@ final class Shop {
                 shipped ? "TRACK-" + id : null,
                 shipped ? "usps" : null,
                 null,
-                shipped ? new BigDecimal(total) : null);
+                shipped ? new BigDecimal(total) : null,
+                ADA.id());
     }
 
     static Payment paid(String order, String amount) {

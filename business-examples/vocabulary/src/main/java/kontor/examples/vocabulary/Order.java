@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param carrier the carrier
  * @param reason the reason, if it was cancelled
  * @param refundable the amount that can still be refunded; null before it is shipped
+ * @param buyer the customer's id once more, because only a field of the order itself can have an index
  */
 @Noun
 public record Order(
@@ -44,7 +45,8 @@ public record Order(
         @Indexed @Nullable String tracking,
         @Nullable String carrier,
         @Nullable String reason,
-        @AtLeast(0) @Nullable BigDecimal refundable) {
+        @AtLeast(0) @Nullable BigDecimal refundable,
+        @Indexed @Nullable String buyer) {
     /** The status of an order. */
     public enum Status {
         PENDING,
@@ -85,7 +87,8 @@ public record Order(
                 null,
                 null,
                 null,
-                null);
+                null,
+                cart.customer().id());
     }
 
     /**

@@ -23,6 +23,7 @@ import kontor.node.cli.client.Paging;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
+import kontor.node.cli.transfer.ExportedNouns;
 import kontor.node.cli.transfer.FormatConverters;
 import kontor.node.cli.transfer.TableExporter;
 import kontor.node.transfer.CsvExport;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  ./kontor export --out everything.ndjson",
             "  ./kontor export Account Invoice | jq -r .state.status",
+            "  ./kontor export --where '{\"organiser\":\"jazz\"}' --out jazz.ndjson",
             "  ./kontor export --events > messages.ndjson   (the log, newest first)",
             "  ./kontor export --runs Account --out runs.ndjson",
             "  ./kontor export Account --xlsx --out accounts.xlsx",
@@ -58,6 +60,13 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand extends NodeCommand {
     @Parameters(arity = "0..*", paramLabel = "NOUN", description = "The nouns; all by default.")
     private List<String> nouns = new ArrayList<>();
+
+    @Option(
+            names = "--where",
+            paramLabel = "JSON",
+            description =
+                    "Only matching rows, such as {\"organiser\":\"jazz\"}. Without nouns, those that have the condition's fields are exported.")
+    private @Nullable String where;
 
     @Option(names = "--events", description = "Export messages instead of rows.")
     private boolean events;
@@ -109,6 +118,9 @@ final class ExportCommand extends NodeCommand {
         if (events && !nouns.isEmpty()) {
             throw usage("--events exports the messages and takes no nouns");
         }
+        if (where != null && (events || runs)) {
+            throw usage("--where selects rows, and goes with neither --events nor --runs");
+        }
         if (runs && (events || csv)) {
             throw usage("--runs goes with neither --events nor --csv");
         }
@@ -139,7 +151,7 @@ final class ExportCommand extends NodeCommand {
         if (file == null && Screen.isTerminal()) {
             throw usage("a workbook cannot be shown in a terminal; add --out " + nouns.getFirst() + ".xlsx");
         }
-        return new TableExporter(client, nouns.getFirst(), null, err());
+        return new TableExporter(client, nouns.getFirst(), where, null, err());
     }
 
     /** Returns the requested CSV export, or null for JSON lines. */
@@ -163,7 +175,7 @@ final class ExportCommand extends NodeCommand {
                 encoding != null && encoding.mark(),
                 separator == null ? usual.separator() : separator,
                 mark);
-        return new TableExporter(client, nouns.getFirst(), form, err());
+        return new TableExporter(client, nouns.getFirst(), where, form, err());
     }
 
     private int intoFile(NodeClient client, @Nullable TableExporter table, Path target) throws IOException {
@@ -202,8 +214,8 @@ final class ExportCommand extends NodeCommand {
         if (runs && !exportRuns(new NodeInventory(client), out)) {
             return false;
         }
-        for (var noun : nouns.isEmpty() && !runs ? every(client) : nouns) {
-            if (!export(client, ApiPath.of("db", noun), noun, "row of " + noun, out)) {
+        for (var noun : new ExportedNouns(client, where, err()).of(nouns, !runs)) {
+            if (!export(client, ApiPath.of("db", noun).with("where", where), noun, "row of " + noun, out)) {
                 return false;
             }
         }
@@ -224,10 +236,6 @@ final class ExportCommand extends NodeCommand {
                 });
         progress.done(Text.count(written.get(), "run"));
         return !out.checkError();
-    }
-
-    private static List<String> every(NodeClient client) {
-        return client.get(ApiPath.of("db")).path("items").findValuesAsText("noun");
     }
 
     private boolean export(NodeClient client, ApiPath address, @Nullable String noun, String what, PrintWriter out) {

@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.ingress.access.KeyAdmin;
+import kontor.ingress.access.KeyClaims;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Meters;
 import kontor.node.JournalKeyRing;
@@ -45,6 +47,7 @@ import picocli.CommandLine.TypeConversionException;
             "Examples:",
             "  ./kontor keys add ada --role admin",
             "  ./kontor keys add shop --role write:Customer.signup read:Account --expires 90d",
+            "  ./kontor keys add jazz-office --role staff --claim org=jazz",
             "  ./kontor keys rotate shop --grace 1h",
             "  ./kontor keys revoke shop",
             "  ./kontor keys add ada --role admin --data /var/lib/kontor   (while the node is stopped)"
@@ -103,9 +106,17 @@ final class KeysCommand extends NodeCommand {
             split = ",",
             paramLabel = "ROLE",
             description =
-                    "With add: admin, operator, writer, reader, monitor, a role of http.roles, or a permission such as"
+                    "With add: admin, operator, writer, reader, monitor, a role of http.roles or of a policy, or a permission such as"
                             + " read:Account.")
     private List<String> roles = new ArrayList<>();
+
+    @Option(
+            names = "--claim",
+            arity = "1..*",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "With add: a claim for the policies of its roles, such as org=jazz. Repeat a name for several values.")
+    private List<String> claims = new ArrayList<>();
 
     @Option(
             names = "--expires",
@@ -149,8 +160,8 @@ final class KeysCommand extends NodeCommand {
         if (action == Action.ADD && roles.isEmpty()) {
             throw usage("which roles? Give at least one, such as --role reader");
         }
-        if (action != Action.ADD && (!roles.isEmpty() || expires != null)) {
-            throw usage("--role and --expires go with add; to change them, revoke the key and add it again");
+        if (action != Action.ADD && (!roles.isEmpty() || !claims.isEmpty() || expires != null)) {
+            throw usage("--claim, --role and --expires go with add; to change them, revoke the key and add it again");
         }
         if (action != Action.ROTATE && grace != null) {
             throw usage("--grace goes with rotate");
@@ -165,6 +176,9 @@ final class KeysCommand extends NodeCommand {
                 var end = end();
                 body.put("name", name).put("expiresAt", end == null ? null : end.toString());
                 roles.forEach(body.putArray("roles")::add);
+                if (!claims.isEmpty()) {
+                    body.set("claims", claims());
+                }
                 yield client.post(ApiPath.of("keys"), body, Map.of(), Duration.ZERO)
                         .body();
             }
@@ -193,12 +207,24 @@ final class KeysCommand extends NodeCommand {
             return switch (action) {
                 case LIST -> admin.list();
                 case ADD ->
-                    admin.add(name, roles, end(), by)
+                    admin.add(name, roles, KeyClaims.read(claims()), end(), by)
                             .put("open", config.http().open() && !keys.ring().closed());
                 case ROTATE -> admin.rotate(name, grace(), by);
                 case REVOKE -> admin.revoke(name, by);
             };
         }
+    }
+
+    private JsonNode claims() {
+        var all = Json.object();
+        for (var claim : claims) {
+            var parts = claim.split("=", 2);
+            if (parts.length < 2 || parts[0].isBlank()) {
+                throw usage("--claim is '" + claim + "'; expected NAME=VALUE, such as org=jazz");
+            }
+            all.withArrayProperty(parts[0].strip()).add(parts[1].strip());
+        }
+        return all;
     }
 
     private @Nullable Instant end() {
@@ -222,6 +248,9 @@ final class KeysCommand extends NodeCommand {
                                     ? "The old secret has ended."
                                     : "The old secret works until " + TimeFormat.exact(until) + " UTC.");
         }
+        key.path("missingClaims")
+                .forEach(claim -> err().println("Its policies use the claim " + Text.of(claim)
+                        + ", and match no row without it; revoke the key, and add it again with --claim."));
         if (key.path("open").asBoolean()) {
             err().println("The node answers this machine without a key until it has a key with the role admin.");
         }
@@ -253,6 +282,12 @@ final class KeysCommand extends NodeCommand {
     }
 
     private static String rolesOf(JsonNode key) {
-        return key.path("roles").valueStream().map(Text::of).collect(Collectors.joining(", "));
+        var claims = key.path("claims")
+                .propertyStream()
+                .flatMap(claim -> claim.getValue()
+                        .valueStream()
+                        .map(value -> Text.of(Json.of(claim.getKey() + "=" + value.asText()))));
+        return Stream.concat(key.path("roles").valueStream().map(Text::of), claims)
+                .collect(Collectors.joining(", "));
     }
 }

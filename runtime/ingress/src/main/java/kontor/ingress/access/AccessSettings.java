@@ -1,5 +1,7 @@
 package kontor.ingress.access;
 
+import java.util.List;
+import kontor.ingress.JwtSettings;
 import kontor.kernel.access.Roles;
 import org.jspecify.annotations.Nullable;
 
@@ -9,16 +11,26 @@ import org.jspecify.annotations.Nullable;
  * @param jwtRolesClaim the claim of a JSON Web Token that lists its roles; null if tokens are valid only at
  *     {@code /api}
  * @param oidc the identity provider for the console; null for none
+ * @param issuers the issuers of customers' tokens
  */
 public record AccessSettings(
         Roles roles,
         @Nullable String jwtRolesClaim,
-        @Nullable OidcSettings oidc) {
+        @Nullable OidcSettings oidc,
+        List<Issuer> issuers) {
+    /** An issuer whose tokens all get one role of a policy, whatever they claim. */
+    public record Issuer(String name, JwtSettings tokens, String role) {}
+
+    /** Creates settings without issuers for customers. */
+    public AccessSettings(Roles roles, @Nullable String jwtRolesClaim, @Nullable OidcSettings oidc) {
+        this(roles, jwtRolesClaim, oidc, List.of());
+    }
+
     /** The built-in roles, for keys only. */
     public static final AccessSettings USUAL = new AccessSettings(Roles.USUAL, null, null);
 
     /** Whether an identity provider is configured, which closes the node even if it has no key. */
     public boolean hasProvider() {
-        return jwtRolesClaim != null || oidc != null;
+        return jwtRolesClaim != null || oidc != null || !issuers.isEmpty();
     }
 }

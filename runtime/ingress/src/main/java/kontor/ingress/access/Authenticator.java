@@ -4,15 +4,19 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Objects;
 import kontor.ingress.Deployed;
 import kontor.ingress.IngressSettings;
 import kontor.kernel.access.Policy;
 import kontor.kernel.access.Rights;
+import kontor.kernel.access.Roles;
+import kontor.kernel.policy.Policies;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,16 +28,23 @@ public final class Authenticator {
     private final IngressSettings settings;
     private final Map<Principal, byte[]> configured = new HashMap<>();
     private final Keys keys;
-    private final @Nullable JwtRoles jwtRoles;
-    private volatile Function<List<String>, Rights> policy = _ -> Rights.NONE;
+    private final @Nullable VerifiedTokens withRoles;
+    private final Map<AccessSettings.Issuer, VerifiedTokens> issuers = new LinkedHashMap<>();
+    private volatile @Nullable Release release;
+
+    /** The roles, permissions and policies of the release that is served. */
+    private record Release(Roles roles, Policy permissions, Policies policies) {}
 
     public Authenticator(IngressSettings settings, Keys keys, @Nullable JwtVerifier verifier, InstantSource clock) {
         this.settings = settings;
         this.keys = keys;
-        var claim = settings.access().jwtRolesClaim();
-        this.jwtRoles = verifier == null || claim == null
+        this.withRoles = verifier == null || settings.access().jwtRolesClaim() == null
                 ? null
-                : new JwtRoles(verifier, claim, settings.access().roles(), clock);
+                : new VerifiedTokens(verifier, clock);
+        settings.access()
+                .issuers()
+                .forEach(issuer ->
+                        issuers.put(issuer, new VerifiedTokens(new JwtVerifier(issuer.tokens(), clock), clock)));
         settings.keys()
                 .forEach((name, key) ->
                         configured.put(Principal.configured(name), key.getBytes(StandardCharsets.UTF_8)));
@@ -51,8 +62,22 @@ public final class Authenticator {
                 }
             }
         }
-        policy = next::rights;
+        var policies = new Policies(deployed.model());
+        RoleWarnings.of(settings.access(), policies).forEach(LOG::warn);
+        release = new Release(roles.with(policies.roles()), next, policies);
         return next;
+    }
+
+    /** Returns the policies of the release that is served. */
+    @ApiStatus.Internal
+    public Policies policies() {
+        return Objects.requireNonNull(release, "no release is served yet").policies();
+    }
+
+    @ApiStatus.Internal
+    public boolean hasPolicies() {
+        var served = release;
+        return served != null && !served.policies().isEmpty();
     }
 
     public Keys keys() {
@@ -66,8 +91,18 @@ public final class Authenticator {
 
     /** Returns the rights of a caller in the current release. */
     public Rights rights(Principal principal) {
-        var all = principal.kind() == Principal.Kind.LOCAL || principal.kind() == Principal.Kind.CONFIGURED;
-        return all ? Rights.ALL : policy.apply(principal.roles());
+        if (principal.kind() == Principal.Kind.LOCAL || principal.kind() == Principal.Kind.CONFIGURED) {
+            return Rights.ALL;
+        }
+        var served = release;
+        if (served == null) {
+            return Rights.NONE;
+        }
+        // A customer gets no permission, even if the configuration has a role of the same name.
+        var permitted = principal.kind() == Principal.Kind.CUSTOMER
+                ? Rights.NONE
+                : served.permissions().rights(principal.roles());
+        return permitted.under(served.policies(), principal.roles(), principal.claims());
     }
 
     /** Whether the bearer token of a request that began earlier is still valid. */
@@ -90,13 +125,13 @@ public final class Authenticator {
             return Principal.LOCAL;
         }
         if (token == null) {
-            throw new KontorException(Code.NOT_AUTHENTICATED, "a key is needed; send Authorization: Bearer <key>");
+            throw Principal.missingCredential();
         }
         var found = configured(token);
         if (found == null && stored) {
             found = storedHolder(token);
-        } else if (found == null && jwtRoles != null) {
-            found = jwtRoles.principal(token);
+        } else if (found == null) {
+            found = tokenHolder(token);
         }
         if (found == null) {
             throw new KontorException(
@@ -104,9 +139,42 @@ public final class Authenticator {
                     stored
                             ? "the key or session is unknown, revoked or expired; ask an administrator for a key, or sign in again"
                             : "the key is not one of this node's (./kontor keys, KONTOR_HTTP_KEYS or http.keys-file)"
-                                    + (jwtRoles == null ? "" : ", and no valid JSON Web Token with roles"));
+                                    + (withRoles == null ? "" : ", and no valid JSON Web Token with roles")
+                                    + (issuers.isEmpty() ? "" : ", and no valid token of http.issuers"));
         }
         return found;
+    }
+
+    // The prefixes keep a token from passing for a key in histories, and from sharing its idempotency keys. Customers
+    // come first, so that
+    // their tokens get no roles even if http.jwt would accept them too.
+    private @Nullable Principal tokenHolder(String text) {
+        var served = release;
+        if (served == null) {
+            return null;
+        }
+        var wanted = served.policies().claims();
+        for (var issuer : issuers.entrySet()) {
+            var token = issuer.getValue().verify(text);
+            if (token != null) {
+                return new Principal(
+                        "customer:" + issuer.getKey().name() + ":" + token.account(),
+                        Principal.Kind.CUSTOMER,
+                        List.of(issuer.getKey().role()),
+                        token.expiresAt(),
+                        token.claims().forPolicies(wanted));
+            }
+        }
+        var claim = settings.access().jwtRolesClaim();
+        var token = withRoles == null ? null : withRoles.verify(text);
+        return token == null || claim == null || !token.claims().has(claim)
+                ? null
+                : new Principal(
+                        "jwt:" + token.account(),
+                        Principal.Kind.JWT,
+                        served.roles().known(token.claims().words(claim)),
+                        token.expiresAt(),
+                        token.claims().forPolicies(wanted));
     }
 
     // A session is invalid once the identity provider is removed from the configuration, or is trusted for other

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
@@ -26,12 +27,14 @@ final class ClaimSources {
     private final OidcSettings settings;
     private final OidcProvider provider;
     private final String accessToken;
+    private final Set<String> wanted;
     private final List<String> failures = new ArrayList<>();
 
-    ClaimSources(OidcSettings settings, OidcProvider provider, String accessToken) {
+    ClaimSources(OidcSettings settings, OidcProvider provider, String accessToken, Set<String> wanted) {
         this.settings = settings;
         this.provider = provider;
         this.accessToken = accessToken;
+        this.wanted = wanted;
     }
 
     JwtClaims completed(JwtClaims idToken, OidcProvider.Endpoints endpoints) {
@@ -54,7 +57,8 @@ final class ClaimSources {
     private JwtClaims withUserInfo(JwtClaims claims, OidcProvider.Endpoints endpoints) {
         var names = settings.claims();
         var whole = Stream.of(names.name(), names.roles(), names.groups(), Identity.VERIFIED)
-                .allMatch(name -> name.isEmpty() || claims.has(name));
+                        .allMatch(name -> name.isEmpty() || claims.has(name))
+                && wanted.stream().allMatch(claims::has);
         URI endpoint = endpoints.userInfo();
         if (whole || endpoint == null || !ACCESS_TOKEN.matcher(accessToken).matches()) {
             return claims;

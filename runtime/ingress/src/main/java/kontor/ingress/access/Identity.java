@@ -1,7 +1,9 @@
 package kontor.ingress.access;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import kontor.kernel.access.Roles;
@@ -89,6 +91,15 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     private String id() {
         var claim = text("oid") == null ? "sub" : "oid";
         return claim + ":" + text(claim);
+    }
+
+    /** Returns the named claims for policies. People enter any address, so it counts only if it is vouched for. */
+    Map<String, List<String>> claims(Collection<String> wanted) {
+        var vouched = claims.forPolicies(wanted);
+        if (address() == null && !(names.name().equals(EMAIL) && vouchedName() != null)) {
+            vouched.remove(EMAIL);
+        }
+        return vouched;
     }
 
     /** Returns what may keep the person from a role that an administrator has meant for them. */

@@ -1,7 +1,10 @@
 package kontor.ingress.access;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,5 +69,21 @@ record JwtClaims(Map<String, Object> values) {
     /** Like {@link #texts}, but splits a string at spaces, as OAuth writes {@code scope}. */
     List<String> words(String name) {
         return value(name) instanceof String text ? List.of(text.strip().split("\\s+", -1)) : texts(name);
+    }
+
+    /** Returns the named claims for policies. Whole numbers become texts, and a claim that the issuer has not verified is left out. */
+    Map<String, List<String>> forPolicies(Collection<String> names) {
+        var claims = new TreeMap<String, List<String>>();
+        for (var name : names) {
+            var value = value(name);
+            var texts = (value instanceof List<?> list ? list.stream() : Stream.ofNullable(value))
+                    .filter(one -> one instanceof String || one instanceof Long || one instanceof Integer)
+                    .map(String::valueOf)
+                    .toList();
+            if (!texts.isEmpty() && !isDisowned(name)) {
+                claims.put(name, texts);
+            }
+        }
+        return claims;
     }
 }

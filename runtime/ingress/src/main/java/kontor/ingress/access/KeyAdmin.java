@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,6 +51,16 @@ public final class KeyAdmin {
 
     /** Creates a key. The result has its secret as {@code key}; the secret is never shown again. */
     public ObjectNode add(String name, List<String> wanted, @Nullable Instant expiresAt, @Nullable String by) {
+        return add(name, wanted, Map.of(), expiresAt, by);
+    }
+
+    /** Creates a key with claims. */
+    public ObjectNode add(
+            String name,
+            List<String> wanted,
+            Map<String, List<String>> claims,
+            @Nullable Instant expiresAt,
+            @Nullable String by) {
         refuseConfigured(name);
         if (wanted.isEmpty() || wanted.size() > MAX_ROLES) {
             throw new KontorException(
@@ -67,7 +78,7 @@ public final class KeyAdmin {
         var administers = roles.permissions(given).contains(Permission.ADMINISTER);
         var secret = Keys.newSecret();
         var ring = keys.change(before -> {
-            var next = bounded(before.add(name, given, Keys.hash(secret), expiresAt, change));
+            var next = bounded(before.add(name, given, claims, Keys.hash(secret), expiresAt, change));
             return administers ? next.close() : next;
         });
         return view(ring, name, secret);
@@ -152,6 +163,16 @@ public final class KeyAdmin {
         var operations = key.changes().stream().map(one -> OperationView.of(one.operation(), one.by(), one.at()));
         var changes =
                 new Changes(grace == null || !grace.isAfter(now) ? null : TimeText.of(grace), operations.toList());
-        return new Key(key.name(), "key", key.state(now), key.roles(), validity, changes, secret, null);
+        return new Key(
+                key.name(),
+                "key",
+                key.state(now),
+                key.roles(),
+                key.claims().isEmpty() ? null : key.claims(),
+                validity,
+                changes,
+                secret,
+                null,
+                null);
     }
 }

@@ -76,13 +76,20 @@ public final class Keys implements AutoCloseable {
         var byHash = new HashMap<String, Principal>();
         for (var key : version.ring().keys()) {
             for (var secret : key.secrets()) {
-                byHash.put(secret.hash(), new Principal(key.name(), Principal.Kind.KEY, key.roles(), end(key, secret)));
+                byHash.put(
+                        secret.hash(),
+                        new Principal(key.name(), Principal.Kind.KEY, key.roles(), end(key, secret), key.claims()));
             }
         }
         for (var session : version.ring().sessions()) {
             byHash.put(
                     session.hash(),
-                    new Principal(session.name(), Principal.Kind.PERSON, session.roles(), session.expiresAt()));
+                    new Principal(
+                            session.name(),
+                            Principal.Kind.PERSON,
+                            session.roles(),
+                            session.expiresAt(),
+                            session.claims()));
         }
         return new Copy(version, byHash);
     }
@@ -185,9 +192,15 @@ public final class Keys implements AutoCloseable {
 
     /** Starts a session whose token ends with this stamp. The token's hash covers it, so its holder cannot change it. */
     public String signIn(String person, List<String> roles, Duration length, String stamp) {
+        return signIn(person, roles, Map.of(), length, stamp);
+    }
+
+    /** Starts a session with claims. */
+    public String signIn(
+            String person, List<String> roles, Map<String, List<String>> claims, Duration length, String stamp) {
         var secret = newSecret() + stamp;
         var now = clock.instant();
-        change(ring -> ring.signIn(new KeyRing.Session(person, roles, hash(secret), now, now.plus(length))));
+        change(ring -> ring.signIn(new KeyRing.Session(person, roles, hash(secret), now, now.plus(length), claims)));
         LOG.info("{} signed in with the roles {}", person, roles);
         return secret;
     }

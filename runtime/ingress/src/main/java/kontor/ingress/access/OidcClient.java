@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -50,9 +51,25 @@ public final class OidcClient {
      * @param name the name in histories
      * @param isNamed whether an entry of a role's {@code people} means this person
      * @param hindrances what may keep the person from a role
+     * @param claims the claims that policies use
      */
     public record Person(
-            String name, Predicate<String> isNamed, List<String> roles, List<String> groups, List<String> hindrances) {
+            String name,
+            Predicate<String> isNamed,
+            List<String> roles,
+            List<String> groups,
+            List<String> hindrances,
+            Map<String, List<String>> claims) {
+        /** A person without claims. */
+        public Person(
+                String name,
+                Predicate<String> isNamed,
+                List<String> roles,
+                List<String> groups,
+                List<String> hindrances) {
+            this(name, isNamed, roles, groups, hindrances, Map.of());
+        }
+
         /** A person whom a role's {@code people} can mean only by a verified name. */
         public Person(String name, boolean verified, List<String> roles, List<String> groups) {
             this(name, entry -> verified && entry.equalsIgnoreCase(name), roles, groups, List.of());
@@ -127,6 +144,11 @@ public final class OidcClient {
      * sign-in.
      */
     public Person finish(String code, String verifier, String console) {
+        return finish(code, verifier, console, Set.of());
+    }
+
+    /** Redeems an authorization code, and also reads the named claims. */
+    public Person finish(String code, String verifier, String console, Set<String> wantedClaims) {
         var endpoints = provider.endpoints();
         var tokens = redeem(endpoints, code, verifier, redirect(console));
         var claims = idToken(endpoints, tokens.path("id_token").asText());
@@ -137,8 +159,8 @@ public final class OidcClient {
             throw failed("the ID token was issued to another client");
         }
         var all =
-                new ClaimSources(settings, provider, tokens.path("access_token").asText());
-        return person(all.completed(claims, endpoints), all.failures());
+                new ClaimSources(settings, provider, tokens.path("access_token").asText(), wantedClaims);
+        return person(all.completed(claims, endpoints), all.failures(), wantedClaims);
     }
 
     private static JwtClaims idToken(OidcProvider.Endpoints endpoints, String token) {
@@ -189,7 +211,7 @@ public final class OidcClient {
         return !quotesSecret && start.lookingAt() ? " (" + start.group() + ")" : "";
     }
 
-    private Person person(JwtClaims claims, List<String> failures) {
+    private Person person(JwtClaims claims, List<String> failures, Set<String> wantedClaims) {
         var names = settings.claims();
         var name = claims.text(names.name());
         // People without a mailbox have no address; they are known by their id.
@@ -210,7 +232,8 @@ public final class OidcClient {
                 identity::is,
                 claims.words(names.roles()),
                 claims.texts(names.groups()),
-                Stream.concat(failures.stream(), identity.hindrances().stream()).toList());
+                Stream.concat(failures.stream(), identity.hindrances().stream()).toList(),
+                identity.claims(wantedClaims));
     }
 
     private static KontorException failed(String reason) {

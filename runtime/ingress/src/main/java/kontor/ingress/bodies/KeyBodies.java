@@ -2,6 +2,7 @@ package kontor.ingress.bodies;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The replies of {@code /keys}, which {@code kontor keys} also gets from a store. */
@@ -20,6 +21,10 @@ public final class KeyBodies {
             String state,
 
             List<String> roles,
+
+            @Schema("The values with which policies compare rows") @Omitted @Nullable
+            Map<String, List<String>> claims,
+
             @JsonUnwrapped @Nullable Validity validity,
             @JsonUnwrapped @Nullable Changes changes,
 
@@ -27,10 +32,13 @@ public final class KeyBodies {
             String key,
 
             @Schema("Whether the node still answers this machine without a key") @Omitted @Nullable
-            Boolean open) {
+            Boolean open,
+
+            @Schema("On creation, the claims that its policies use and it lacks") @Omitted @Nullable
+            List<String> missingClaims) {
         /** Returns a key that is not stored, or a person. */
         public static Key of(String name, String kind, String state, List<String> roles, @Nullable Validity validity) {
-            return new Key(name, kind, state, roles, validity, null, null, null);
+            return new Key(name, kind, state, roles, null, validity, null, null, null, null);
         }
     }
 

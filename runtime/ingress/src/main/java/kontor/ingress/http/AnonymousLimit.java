@@ -45,8 +45,8 @@ public final class AnonymousLimit {
         return buckets.take(caller, allowed, nanos.getAsLong());
     }
 
-    // One household has a whole network of IPv6 addresses.
-    private static String network(String address) {
+    /** Returns the network of an address, because one household has a whole network of IPv6 addresses. */
+    public static String network(String address) {
         try {
             var bytes = InetAddress.ofLiteral(address).getAddress();
             return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, NETWORK_BYTES));

@@ -111,6 +111,9 @@ public final class Call {
     }
 
     public KontorException forbidden(String missing) {
+        if (principal != null && principal.kind() == Principal.Kind.ANONYMOUS) {
+            return Principal.missingCredential();
+        }
         var roles = principal == null || principal.roles().isEmpty()
                 ? "no role"
                 : "roles: " + String.join(", ", principal.roles());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The permission that a route needs: {@code Route.get(…).needs(RequiredAccess.noun(READ))}. A route that declares none
  * needs {@link #ADMINISTER}. A route that needs a permission on only some target of a kind must filter its response, or
- * check the target itself.
+ * check the target itself. A policy counts only where a constant says so, so a new route refuses the callers that have nothing else.
  */
 @FunctionalInterface
 public interface RequiredAccess {
@@ -37,10 +37,19 @@ public interface RequiredAccess {
     RequiredAccess READ_ALL = of(Permission.all(READ));
     RequiredAccess READ_NODE = of(Permission.READ_NODE);
 
-    RequiredAccess READ_SOME_NOUN = (rights, _) -> rights.hasSome(READ, Scope.NOUN) ? null : "read, or read:NOUN";
+    RequiredAccess READ_SOME_NOUN = (rights, _) ->
+            rights.hasSome(READ, Scope.NOUN) || rights.grants().readsSomething() ? null : "read, or read:NOUN";
 
-    RequiredAccess SEND_SOME_VERB =
-            (rights, _) -> rights.hasSome(WRITE, Scope.VERB) ? null : "write, or write:NOUN.VERB";
+    RequiredAccess SEND_SOME_VERB = alsoForAnyone((rights, _) ->
+            rights.hasSome(WRITE, Scope.VERB) || rights.grants().sendsSomething() ? null : "write, or write:NOUN.VERB");
+
+    /** Some rows of the noun in the path. The route must read them through {@code ApiContext.rows}. */
+    RequiredAccess READ_ROWS = alsoForAnyone(
+            (rights, noun) -> rights.grants().reads(noun) ? null : noun(READ).missing(rights, noun));
+
+    /** Some rows of the noun in the path. The route must build its writes with {@code GrantedWrites} if the permission is missing. */
+    RequiredAccess WRITE_ROWS =
+            (rights, noun) -> rights.grants().writes(noun) ? null : noun(WRITE).missing(rights, noun);
 
     RequiredAccess READ_SOME_MESSAGE = (rights, _) ->
             rights.hasSome(READ, Scope.VERB) || rights.hasSome(READ, Scope.NOUN) || rights.hasSome(READ, Scope.BUSINESS)
@@ -66,6 +75,26 @@ public interface RequiredAccess {
     /** Whether the caller must be authenticated first. */
     default boolean needsCredential() {
         return true;
+    }
+
+    /** Whether a request without a credential is served if a policy for anyone allows it. */
+    default boolean admitsAnyone() {
+        return false;
+    }
+
+    /** Returns the same requirement, which a policy for anyone can meet without a credential. */
+    static RequiredAccess alsoForAnyone(RequiredAccess access) {
+        return new RequiredAccess() {
+            @Override
+            public @Nullable String missing(Rights rights, String noun) {
+                return access.missing(rights, noun);
+            }
+
+            @Override
+            public boolean admitsAnyone() {
+                return true;
+            }
+        };
     }
 
     default boolean isMetBy(Rights rights, String noun) {

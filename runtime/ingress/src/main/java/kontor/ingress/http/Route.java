@@ -3,6 +3,7 @@ package kontor.ingress.http;
 import io.helidon.http.HeaderNames;
 import java.util.List;
 import java.util.Set;
+import kontor.kernel.access.Rights;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
         if (missing != null) {
             throw call.forbidden(missing);
         }
+    }
+
+    /** Whether these rights of anyone let a call go without a credential. */
+    public boolean isOpenTo(Rights anyone, Call call) {
+        return access.admitsAnyone() && access.isMetBy(anyone, call.noun());
     }
 
     /** Produces the reply to a call. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.ingress.http.QueryString;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.mcp.McpTool.Request;
@@ -39,22 +40,24 @@ final class McpTools {
     /** The argument with the message's id, like {@code id} at {@code /events}. */
     private static final String ID = "_id";
 
-    private static final String OPERATORS =
-            "$eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith $contains $and $or $not";
+    private static final Comparator<McpTool> ORDER =
+            Comparator.comparing(McpTool::isReadOnly).thenComparing(McpTool::name);
 
+    private static final String OPERATORS =
+            "$eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith $contains $matches $and $or $not";
+
+    private final Model model;
     private final Map<String, McpTool> byName = new LinkedHashMap<>();
     private final Map<String, String> businessByClass = new HashMap<>();
 
     McpTools(Model model) {
+        this.model = model;
         var tools = new ArrayList<McpTool>();
-        model.verbs().stream()
-                .filter(VerbModel::external)
-                .filter(verb -> verb.kind() == VerbModel.Kind.EVENT || model.isHeard(verb.name()))
-                .forEach(verb -> tools.add(sendTool(model, verb)));
-        model.nouns().forEach(noun -> addReadTools(noun, tools));
+        sendable(model).forEach(verb -> tools.add(sendTool(model, verb)));
+        model.nouns().forEach(noun -> addReadTools(noun, Meaning.any(noun), tools));
         tools.add(runs());
         tools.add(run());
-        tools.sort(Comparator.comparing(McpTool::isReadOnly).thenComparing(McpTool::name));
+        tools.sort(ORDER);
         tools.forEach(tool -> byName.put(tool.name(), tool));
         model.rules().forEach(rule -> businessByClass.put(rule.name().split("\\.", 2)[0], rule.business()));
         model.businesses().forEach(name -> businessByClass.put(name, name));
@@ -71,9 +74,29 @@ final class McpTools {
 
     /** The tools that a caller may use. */
     List<McpTool> offered(Rights rights) {
-        return byName.values().stream()
-                .filter(tool -> tool.offered().test(rights))
-                .toList();
+        var permitted = byName.values().stream().filter(tool -> tool.offered().test(rights));
+        return Stream.concat(permitted, granted(rights).stream()).sorted(ORDER).toList();
+    }
+
+    // The tools that only a policy allows are described for each caller, without the fields that it may not see.
+    private List<McpTool> granted(Rights rights) {
+        var grants = rights.grants();
+        var tools = new ArrayList<McpTool>();
+        sendable(model)
+                .filter(verb -> grants.sends(verb.name()) && !rights.has(Permission.verb(WRITE, verb.name())))
+                .forEach(verb -> tools.add(sendTool(model, grants.asSent(verb))));
+        model.nouns().stream()
+                .filter(noun -> grants.reads(noun.name()))
+                .map(rights::scope)
+                .filter(scope -> !scope.isWhole())
+                .forEach(scope -> addReadTools(scope.noun(), scope.isSearchable(), tools));
+        return tools;
+    }
+
+    private static Stream<VerbModel> sendable(Model model) {
+        return model.verbs().stream()
+                .filter(VerbModel::external)
+                .filter(verb -> verb.kind() == VerbModel.Kind.EVENT || model.isHeard(verb.name()));
     }
 
     @Nullable
@@ -141,7 +164,7 @@ final class McpTools {
 
     // --- reading
 
-    private static void addReadTools(NounModel noun, List<McpTool> tools) {
+    private static void addReadTools(NounModel noun, boolean isSearchable, List<McpTool> tools) {
         var name = noun.name();
         tools.add(tool(
                 "list",
@@ -176,7 +199,7 @@ final class McpTools {
                         "id"),
                 given -> Request.get(
                         List.of("db", name, "id", given.path("id").asText(), "history"), given, "limit", "cursor")));
-        if (Meaning.any(noun)) {
+        if (isSearchable) {
             tools.add(tool(
                     "search",
                     name,

@@ -140,7 +140,8 @@ public final class PrometheusMetrics implements AutoCloseable {
         }
     }
 
-    private void counterOrGauge(String name, String description, Supplier<Number> value) {
+    /** Registers a counter if the name ends with {@code _total}, and otherwise a gauge. */
+    public void counterOrGauge(String name, String description, Supplier<Number> value) {
         if (name.endsWith("_total")) {
             // The registry refers weakly to the counted object.
             FunctionCounter.builder("kontor." + name, this, _ -> value.get().doubleValue())

@@ -146,7 +146,7 @@ final class OpenApi {
         operation.set("responses", responses(doc, noun));
         if (doc.body() == AboutEntity.class) {
             var verb = verbOf(route);
-            return typed(operation, verbs.about(verb), verb);
+            return typed(operation, verbs.about(OpenApiSchemas.asSent(rights, verb)), verb);
         }
         return operation;
     }

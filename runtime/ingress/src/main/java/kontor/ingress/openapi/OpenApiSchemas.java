@@ -2,7 +2,6 @@ package kontor.ingress.openapi;
 
 import static kontor.ingress.openapi.RecordSchemas.OWN;
 import static kontor.ingress.openapi.RecordSchemas.name;
-import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -50,9 +49,15 @@ final class OpenApiSchemas {
 
     ObjectNode all(List<Route> routes) {
         BuiltIns.nouns(model).stream()
-                .filter(noun -> rights.knows(Scope.NOUN, noun.name()))
+                .filter(noun -> rights.knows(Scope.NOUN, noun.name()) || rights.seesRows(noun.name()))
+                .map(noun -> rights.knows(Scope.NOUN, noun.name())
+                        ? noun
+                        : rights.scope(noun).noun())
                 .forEach(this::noun);
-        BuiltIns.verbs(model).stream().filter(this::maySend).forEach(this::verb);
+        BuiltIns.verbs(model).stream()
+                .filter(this::maySend)
+                .map(verb -> asSent(rights, verb))
+                .forEach(this::verb);
         events();
         // Before the routes' own: generators name a repeated unnamed schema, such as that of errors, after its first
         // use.
@@ -70,7 +75,13 @@ final class OpenApiSchemas {
     }
 
     static boolean maySend(Rights rights, VerbModel verb) {
-        return verb.external() && rights.has(Permission.verb(WRITE, verb.name()));
+        return verb.external() && rights.maySend(verb.name());
+    }
+
+    static VerbModel asSent(Rights rights, VerbModel verb) {
+        return rights.has(Permission.verb(WRITE, verb.name()))
+                ? verb
+                : rights.grants().asSent(verb);
     }
 
     private void noun(NounModel noun) {
@@ -91,7 +102,7 @@ final class OpenApiSchemas {
     private void state(String noun, JsonNode row) {
         row.withObjectProperty("properties").set("state", Schemas.ref(noun));
         // The response to a write omits the state if the caller may not read it.
-        if (rights.has(Permission.noun(READ, noun))) {
+        if (rights.seesRows(noun)) {
             row.withArrayProperty("required").add("state");
         }
     }

@@ -50,6 +50,17 @@ public record ApiContext(
         return noun;
     }
 
+    /** Returns the rows of the noun in the path, as far as the caller may read them. */
+    public VisibleRows rows(Call call) {
+        return rows(call, noun(call.variable("noun")));
+    }
+
+    /** Returns the rows of a noun, as far as the caller may read them. */
+    public VisibleRows rows(Call call, NounModel noun) {
+        return new VisibleRows(
+                store, call.rights().scope(noun), model.personal().ofNoun(noun.name()));
+    }
+
     /** Returns the stored state of an entity; {@link EntityState#NONE} if there has never been one. */
     public EntityState entity(NounModel noun, String id) {
         return Futures.await(store.entity(noun.name(), id)).orElse(EntityState.NONE);

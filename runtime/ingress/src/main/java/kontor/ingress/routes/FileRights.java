@@ -3,6 +3,7 @@ package kontor.ingress.routes;
 import static kontor.kernel.access.Permission.Operation.READ;
 
 import java.util.stream.Stream;
+import kontor.ingress.access.Principal;
 import kontor.ingress.http.Call;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Requirements;
@@ -17,13 +18,41 @@ import kontor.sdk.spi.Code;
 public record FileRights(ApiContext context, Call call) {
     /** Refuses a file that does not exist, or that the caller may not read (KON-1650). */
     public void requireReadable(String id) {
+        if (call.rights().grants().hasRole() || Principal.ANONYMOUS.equals(call.principal())) {
+            requireVisible(id);
+            return;
+        }
         var referrers = context.files().referrers(id);
-        if (!call.rights().hasAll(READ) && !mayRead(referrers)) {
+        if (!mayRead(id, referrers)) {
             throw call.forbidden("read on a noun or verb that refers to the file");
         }
     }
 
-    private boolean mayRead(ServedFiles.Referrers referrers) {
+    // Under a policy, a foreign file is like a missing one.
+    private void requireVisible(String id) {
+        try {
+            if (mayRead(id, context.files().referrers(id))) {
+                return;
+            }
+        } catch (KontorException e) {
+            if (Code.statusOf(e.code()) >= 500) {
+                throw e;
+            }
+        }
+        throw new KontorException(Code.NOT_FOUND, "there is no file '" + id + "'");
+    }
+
+    private boolean mayRead(String id, ServedFiles.Referrers referrers) {
+        return call.rights().hasAll(READ)
+                || isPermitted(referrers)
+                || referrers.nouns().stream()
+                        .flatMap(name -> Stream.ofNullable(context.model().noun(name)))
+                        .distinct()
+                        .filter(noun -> call.rights().grants().reads(noun.name()))
+                        .anyMatch(noun -> new HeldFiles(context.rows(call, noun)).include(id));
+    }
+
+    private boolean isPermitted(ServedFiles.Referrers referrers) {
         var model = context.model();
         var nouns = referrers.nouns().stream()
                 .flatMap(name -> Stream.ofNullable(model.noun(name)))

@@ -3,13 +3,14 @@ package kontor.ingress.server;
 import io.helidon.http.HeaderNames;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
 import kontor.sdk.spi.Code;
 
 /**
- * Lets the pages of {@code http.api.origins} call {@code /api} and {@code /files} (CORS). It grants no permission: such
+ * Lets the pages of {@code http.api.origins} call {@code /api}, {@code /files} and the routes that obey policies (CORS). It grants no permission: such
  * a call needs the same token as any other, and browsers are not allowed to send cookies with it.
  */
 final class CrossOrigin {
@@ -19,18 +20,28 @@ final class CrossOrigin {
     /** The longest time for which Chromium remembers a preflight, in seconds. */
     private static final String REMEMBERED = "7200";
 
+    /** The first path segments that pages may call if the release has policies. */
+    private static final Set<String> UNDER_POLICIES = Set.of("db", "verbs", "events", "sums", "workbooks");
+
     private final Set<String> origins;
+    private final BooleanSupplier hasPolicies;
 
-    CrossOrigin(List<String> origins) {
+    CrossOrigin(List<String> origins, BooleanSupplier hasPolicies) {
         this.origins = Set.copyOf(origins);
+        this.hasPolicies = hasPolicies;
     }
 
-    private static boolean isShared(Call call) {
+    /** Whether the call is to a route that pages reach only because of the policies. */
+    boolean isUnderPolicies(Call call) {
+        return UNDER_POLICIES.contains(call.path().getFirst()) && hasPolicies.getAsBoolean();
+    }
+
+    private boolean isShared(Call call) {
         var area = call.path().getFirst();
-        return area.equals(API) || area.equals(FILES);
+        return area.equals(API) || area.equals(FILES) || isUnderPolicies(call);
     }
 
-    /** Whether the call comes from a page that may make it. Only a named origin reaches more than {@code /api}. */
+    /** Whether the call comes from a page that may make it. Only a named origin reaches {@code /files}. */
     boolean allows(Call call) {
         if (origins.isEmpty() || !isShared(call)) {
             return false;
@@ -38,11 +49,11 @@ final class CrossOrigin {
         var origin = call.header(HeaderNames.ORIGIN);
         return origin != null
                 && (origins.contains(origin)
-                        || (origins.contains(ANY) && call.path().getFirst().equals(API)));
+                        || (origins.contains(ANY) && !call.path().getFirst().equals(FILES)));
     }
 
     /** Whether a browser asks whether its page may make a call. It sends no token with that question. */
-    static boolean isPreflight(Call call) {
+    boolean isPreflight(Call call) {
         return call.method().equals("OPTIONS")
                 && isShared(call)
                 && call.headers().contains(HeaderNames.ORIGIN)

@@ -4,12 +4,16 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import kontor.ingress.IngressSettings;
 import kontor.ingress.access.Authenticator;
+import kontor.ingress.access.Principal;
+import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.RateLimiter;
+import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
 import kontor.kernel.access.TaskSignatures;
 import kontor.sdk.KontorException;
@@ -39,12 +43,15 @@ public final class RequestGuard {
     private final Authenticator authenticator;
     private final RateLimiter rateLimiter;
     private final CrossOrigin crossOrigin;
+    private final AnonymousLimit anonymous;
 
-    public RequestGuard(IngressSettings settings, RateLimiter rateLimiter, Authenticator authenticator) {
+    public RequestGuard(
+            IngressSettings settings, RateLimiter rateLimiter, AnonymousLimit anonymous, Authenticator authenticator) {
+        this.anonymous = anonymous;
         this.settings = settings;
         this.rateLimiter = rateLimiter;
         this.authenticator = authenticator;
-        this.crossOrigin = new CrossOrigin(settings.customers().origins());
+        this.crossOrigin = new CrossOrigin(settings.customers().origins(), authenticator::hasPolicies);
     }
 
     CrossOrigin crossOrigin() {
@@ -81,12 +88,34 @@ public final class RequestGuard {
             }
         }
         if (route == null ? !PUBLIC_AREAS.contains(area) : route.access().needsCredential()) {
-            var principal = authenticator.principal(call.bearerToken(), open);
+            var principal = principal(call, route, open && !isFromAllowedPage(call));
             call.caller(principal, authenticator.rights(principal));
         }
         if (!UNCOUNTED_AREAS.contains(area)) {
             rateLimiter.count(() -> call.by() == null ? call.remote() : call.by());
         }
+    }
+
+    // An open node takes its callers for administrators, which the pages of other origins must not become by being
+    // allowed.
+    private boolean isFromAllowedPage(Call call) {
+        return crossOrigin.isUnderPolicies(call)
+                && crossOrigin.allows(call)
+                && !"same-origin".equals(call.header(FETCH_SITE));
+    }
+
+    private Principal principal(Call call, @Nullable Route route, boolean open) {
+        var token = call.bearerToken();
+        var isPublic = !open
+                && token == null
+                && route != null
+                && route.isOpenTo(authenticator.rights(Principal.ANONYMOUS), call);
+        return isPublic ? Principal.ANONYMOUS : authenticator.principal(token, open);
+    }
+
+    /** Counts a checked call that has no credential, and returns its refusal if its address is over the limit. */
+    Optional<Reply> overAnonymousLimit(Call call) {
+        return Principal.ANONYMOUS.equals(call.principal()) ? anonymous.refusal(call) : Optional.empty();
     }
 
     // A proxy on this machine forwards remote requests, often with this machine's own name in the Host header.

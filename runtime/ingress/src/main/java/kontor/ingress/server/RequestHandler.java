@@ -205,12 +205,17 @@ public final class RequestHandler implements Filter {
                 throw new KontorException(
                         Code.NODE_UNAVAILABLE, "the node is shutting down; send it again, to another one");
             }
-            if (CrossOrigin.isPreflight(call)) {
+            if (guard.crossOrigin().isPreflight(call)) {
                 return new RoutedReply(NO_ROUTE, guard.crossOrigin().preflight(call));
             }
             var match = router.find(call.method(), call.path());
+            if (match instanceof Router.Match.Found found) {
+                call.variables(found.variables());
+            }
             guard.check(call, authority, match instanceof Router.Match.Found found ? found.route() : null);
-            return dispatch(call, match);
+            return guard.overAnonymousLimit(call)
+                    .map(refusal -> new RoutedReply(NO_ROUTE, refusal))
+                    .orElseGet(() -> dispatch(call, match));
         } catch (RuntimeException e) {
             return new RoutedReply(NO_ROUTE, Problems.of(e));
         }
@@ -218,10 +223,7 @@ public final class RequestHandler implements Filter {
 
     private RoutedReply dispatch(Call call, Router.Match match) {
         return switch (match) {
-            case Router.Match.Found(var route, var variables) -> {
-                call.variables(variables);
-                yield new RoutedReply(route.pattern(), handle(route, call));
-            }
+            case Router.Match.Found(var route, var _) -> new RoutedReply(route.pattern(), handle(route, call));
             case Router.Match.OtherMethod(var allowed) -> new RoutedReply(NO_ROUTE, otherMethod(call, allowed));
             case Router.Match.Unknown() -> new RoutedReply(NO_ROUTE, unknown(call));
         };

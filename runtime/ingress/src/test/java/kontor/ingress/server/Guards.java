@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import kontor.ingress.IngressSettings;
 import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.Keys;
+import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.RateLimiter;
 import kontor.kernel.access.KeyRingStore;
 
@@ -15,6 +16,9 @@ final class Guards {
     static RequestGuard of(IngressSettings settings, RateLimiter rateLimiter) {
         var clock = InstantSource.system();
         return new RequestGuard(
-                settings, rateLimiter, new Authenticator(settings, new Keys(KeyRingStore.NONE, clock), null, clock));
+                settings,
+                rateLimiter,
+                new AnonymousLimit(0, System::nanoTime),
+                new Authenticator(settings, new Keys(KeyRingStore.NONE, clock), null, clock));
     }
 }

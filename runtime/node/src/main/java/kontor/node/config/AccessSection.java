@@ -39,7 +39,8 @@ final class AccessSection {
         }
         var roles = new ArrayList<Role>();
         new TreeMap<>(source.section("http.roles").root()).forEach((name, value) -> roles.add(role(name, value)));
-        return new AccessSettings(new Roles(roles), claim == null ? null : claim.strip(), oidc(source));
+        return new AccessSettings(
+                new Roles(roles), claim == null ? null : claim.strip(), oidc(source), JwtSection.issuers(source));
     }
 
     /** Returns the mistakes in a configuration file's roles, each with its location. */
@@ -70,9 +71,14 @@ final class AccessSection {
                 .map(Permission.Operation::word)
                 .flatMap(word -> texts(role, word).stream().map(target -> Permission.parse(word + ":" + target)))
                 .toList();
-        if (permissions.isEmpty()) {
+        var ofPolicy = role.containsKey("policy") && role.toConfig().getBoolean("policy");
+        if (ofPolicy && !permissions.isEmpty()) {
             throw invalid(
-                    "the role allows nothing; give it read, write, operate or administer, as in read = [Account]");
+                    "the role has policy = true, and also permissions, which would cover all rows; give them to another role");
+        }
+        if (permissions.isEmpty() && !ofPolicy) {
+            throw invalid(
+                    "the role allows nothing; give it read, write, operate or administer, as in read = [Account], or set policy = true if a policy declares it");
         }
         return new Role(name, permissions, texts(role, "groups"), texts(role, "people"));
     }

@@ -82,7 +82,7 @@ final class Withdrawals {
             return key;
         }
         var last = later == null
-                ? new StoredKey(key.name(), key.roles(), List.of(), key.expiresAt(), key.changes())
+                ? new StoredKey(key.name(), key.roles(), List.of(), key.expiresAt(), key.changes(), key.claims())
                 : later;
         var time = later == null ? null : later.changes().getLast().at();
         add(Kind.KEY, time, key.name(), last.secrets().isEmpty() ? Result.REVOKED : Result.ROTATED, Repeats.NO);

@@ -31,8 +31,8 @@ import kontor.kernel.model.Json;
 
 /** An OpenID Connect provider on loopback, with a login page. It checks the client's secret, the redirect address and PKCE. */
 public final class IdentityProvider implements AutoCloseable {
-    static final String CLIENT = "console";
-    static final String SECRET = "the-consoles-secret";
+    public static final String CLIENT = "console";
+    public static final String SECRET = "the-consoles-secret";
 
     private final ECKey key = newKey();
     private final HttpServer server;
@@ -43,7 +43,7 @@ public final class IdentityProvider implements AutoCloseable {
 
     private record Grant(String user, Map<String, String> request) {}
 
-    IdentityProvider() throws IOException {
+    public IdentityProvider() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/.well-known/openid-configuration",
@@ -71,7 +71,7 @@ public final class IdentityProvider implements AutoCloseable {
         }
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -97,14 +97,14 @@ public final class IdentityProvider implements AutoCloseable {
     }
 
     /** The code that a user gets for an authorization request. */
-    String login(String user, String query) {
+    public String login(String user, String query) {
         var code = UUID.randomUUID().toString();
         codes.put(code, new Grant(user, form(query)));
         return code;
     }
 
     /** An access token for the node's API. */
-    String jwt(String subject, Map<String, Object> claims) {
+    public String jwt(String subject, Map<String, Object> claims) {
         return signed(subject, "kontor", claims, key);
     }
 

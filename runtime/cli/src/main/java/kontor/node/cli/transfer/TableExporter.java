@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
 public final class TableExporter {
     private final NodeClient client;
     private final String noun;
+    private final @Nullable String where;
     private final CsvExport.@Nullable Form form;
     private final PrintWriter err;
 
     /** Creates an exporter of CSV in this form, or of a workbook if there is none. */
-    public TableExporter(NodeClient client, String noun, CsvExport.@Nullable Form form, PrintWriter err) {
+    public TableExporter(
+            NodeClient client, String noun, @Nullable String where, CsvExport.@Nullable Form form, PrintWriter err) {
         this.client = client;
         this.noun = noun;
+        this.where = where;
         this.form = form;
         this.err = err;
     }
@@ -71,7 +74,7 @@ public final class TableExporter {
         var progress = new Progress(err);
         var written = new long[1];
         try {
-            Paging.every(client, ApiPath.of("db", noun), items -> {
+            Paging.every(client, ApiPath.of("db", noun).with("where", where), items -> {
                 items.forEach(item -> table.write(item.path("state")));
                 table.flush();
                 if (outputClosed.getAsBoolean()) {

@@ -1,10 +1,10 @@
 package kontor.ingress.routes.entities;
 
-import static kontor.kernel.access.Permission.Operation.READ;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.helidon.http.HeaderNames;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import kontor.ingress.bodies.ModelBodies.Row;
 import kontor.ingress.bodies.ModelBodies.Rows;
@@ -16,7 +16,9 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.BuiltIns;
-import kontor.kernel.access.Permission;
+import kontor.ingress.routes.VisibleRows;
+import kontor.ingress.routes.live.LiveRead;
+import kontor.ingress.routes.live.LiveRoutes;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Refusal;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads under {@code /db}: nouns, rows, and one entity in its current or an earlier version. */
 public final class DbRoutes {
     private final ApiContext context;
-    private final EntityVersions versions;
+    private final LiveRoutes live;
 
     @Schema(name = "Nouns")
     record Nouns(List<NounView> items, @Nullable String cursor) {}
@@ -46,9 +48,9 @@ public final class DbRoutes {
     @Schema(name = "Count", required = true)
     record Count(long count) {}
 
-    public DbRoutes(ApiContext context, EntityVersions versions) {
+    public DbRoutes(ApiContext context, LiveRoutes live) {
         this.context = context;
-        this.versions = versions;
+        this.live = live;
     }
 
     public List<Route> routes() {
@@ -61,14 +63,14 @@ public final class DbRoutes {
         var longCount = new Route.Doc(
                 "The number of rows that match such a condition", List.of(), Condition.class, 200, Count.class);
         return List.of(
-                Route.of("POST", "/db/{noun}/query", longRows, this::rows).needs(RequiredAccess.noun(READ)),
-                Route.of("POST", "/db/{noun}/count", longCount, this::count).needs(RequiredAccess.noun(READ)),
+                Route.of("POST", "/db/{noun}/query", longRows, this::rows).needs(RequiredAccess.READ_ROWS),
+                Route.of("POST", "/db/{noun}/count", longCount, this::count).needs(RequiredAccess.READ_ROWS),
                 Route.get("/db", "The nouns with their fields", Nouns.class, this::nouns)
                         .needs(RequiredAccess.READ_SOME_NOUN),
                 Route.get("/db/{noun}", "Rows that match", Rows.class, this::rows, "where", "sort", "limit", "cursor")
-                        .needs(RequiredAccess.noun(READ)),
+                        .needs(RequiredAccess.READ_ROWS),
                 Route.get("/db/{noun}/count", "The number of matching rows", Count.class, this::count, "where")
-                        .needs(RequiredAccess.noun(READ)),
+                        .needs(RequiredAccess.READ_ROWS),
                 Route.get(
                                 "/db/{noun}/{id}",
                                 "An entity, current or as of a version or time",
@@ -76,23 +78,22 @@ public final class DbRoutes {
                                 this::one,
                                 "version",
                                 "at")
-                        .needs(RequiredAccess.noun(READ)),
+                        .needs(RequiredAccess.READ_ROWS),
                 Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", Row.class, this::one, "version", "at")
-                        .needs(RequiredAccess.noun(READ)));
+                        .needs(RequiredAccess.READ_ROWS));
     }
 
     // --- nouns
 
     private Reply nouns(Call call) {
         var nouns = BuiltIns.nouns(context.model()).stream()
-                .filter(noun -> call.rights().has(Permission.noun(READ, noun.name())))
+                .filter(noun -> call.rights().seesRows(noun.name()))
+                .map(noun -> context.rows(call, noun))
                 .toList();
-        var counts = nouns.stream()
-                .map(noun -> context.store().count(noun.name(), Filter.EVERY))
-                .toList();
+        var counts = nouns.stream().map(rows -> rows.count(Filter.EVERY)).toList();
         var items = new ArrayList<NounView>();
-        for (var noun : nouns) {
-            items.add(noun(noun, call, Futures.await(counts.get(items.size()))));
+        for (var rows : nouns) {
+            items.add(noun(rows.noun(), call, Futures.await(counts.get(items.size()))));
         }
         return Reply.json(200, new Nouns(items, null));
     }
@@ -103,8 +104,9 @@ public final class DbRoutes {
         var verbs = context.model().verbs().stream()
                 .filter(VerbModel::external)
                 .map(VerbModel::name)
-                .filter(name ->
-                        name.startsWith(noun.name() + ".") && call.rights().knows(Scope.VERB, name))
+                .filter(name -> name.startsWith(noun.name() + ".")
+                        && (call.rights().knows(Scope.VERB, name)
+                                || call.rights().maySend(name)))
                 .sorted();
         return new NounView(noun.name(), noun.business(), BuiltIns.has(noun), fields.toList(), verbs.toList(), count);
     }
@@ -116,28 +118,29 @@ public final class DbRoutes {
     // --- rows
 
     private Reply rows(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var rows = context.rows(call);
         var query = call.query();
-        var sorts = Filters.sorts(query.text("sort"), noun);
-        var cursors = new ShortCursors(sorts, (id, version) -> at(noun, id, version));
-        var page = Futures.await(context.store()
-                .rows(noun.name(), condition(call, noun), sorts, query.limit(), cursors.expand(query.text("cursor"))));
-        var rows = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
-        return Reply.json(200, new Rows(rows.toList(), cursors.shorten(page)));
-    }
-
-    // The newest version is the stored row; an older one is folded from the history.
-    private EntityState at(NounModel noun, String id, long version) {
-        var now = context.entity(noun, id);
-        return now.exists() && now.version() == version
-                ? now
-                : versions.at(noun, id, version).orElse(EntityState.NONE);
+        var sorts = Filters.sorts(query.text("sort"), rows.noun());
+        var where = condition(call, rows.noun());
+        int limit = query.limit();
+        var cursors =
+                new ShortCursors(sorts, (id, version) -> rows.at(id, version).orElse(EntityState.NONE));
+        var cursor = cursors.expand(query.text("cursor"));
+        return live.answer(
+                call, () -> LiveRead.ofRows(rows.scope(), where, Arrays.asList(sorts, limit, cursor)), () -> {
+                    var page = rows.rows(where, sorts, limit, cursor);
+                    var items = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
+                    return Reply.json(200, new Rows(items.toList(), cursors.shorten(page)));
+                });
     }
 
     private Reply count(Call call) {
-        var noun = context.noun(call.variable("noun"));
-        long count = Futures.await(context.store().count(noun.name(), condition(call, noun)));
-        return Reply.json(200, new Count(count));
+        var rows = context.rows(call);
+        var where = condition(call, rows.noun());
+        return live.answer(
+                call,
+                () -> LiveRead.ofRows(rows.scope(), where, List.of("count")),
+                () -> Reply.json(200, new Count(Futures.await(rows.count(where)))));
     }
 
     @Schema(name = "Condition", required = true)
@@ -166,25 +169,28 @@ public final class DbRoutes {
     // --- one entity
 
     private Reply one(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var rows = context.rows(call);
         var id = call.variable("id");
         var version = call.query().number("version", 1);
         var at = call.query().instant("at");
         if (version != null && at != null) {
             throw new KontorException(Code.INVALID_PARAMETER, "version and at are both given; give one of the two");
         }
-        if (version != null) {
-            return row(
-                    id, versions.at(noun, id, version).orElseThrow(() -> absent(noun, id, " at version " + version)));
-        }
-        if (at != null) {
-            return row(id, versions.at(noun, id, at).orElseThrow(() -> absent(noun, id, " at " + at)));
-        }
-        return now(noun, id);
+        return live.answer(
+                call,
+                () -> LiveRead.ofEntity(rows.scope(), id, Arrays.asList(version, at)),
+                () -> one(rows, id, version, at));
     }
 
-    private Reply now(NounModel noun, String id) {
-        var entity = context.entity(noun, id);
+    private static Reply one(VisibleRows rows, String id, @Nullable Long version, @Nullable Instant at) {
+        var noun = rows.noun();
+        if (version != null) {
+            return row(id, rows.at(id, version).orElseThrow(() -> absent(noun, id, " at version " + version)));
+        }
+        if (at != null) {
+            return row(id, rows.at(id, at).orElseThrow(() -> absent(noun, id, " at " + at)));
+        }
+        var entity = rows.entity(id);
         if (entity.exists()) {
             return row(id, entity);
         }

@@ -25,14 +25,17 @@ import kontor.kernel.message.Ids;
 public final class FileRoutes {
     private static final Duration USUAL_VALIDITY = Duration.ofHours(1);
 
-    private static final RequiredAccess WRITE_SOMETHING =
-            (rights, _) -> rights.hasSome(WRITE, Scope.NOUN) || rights.hasSome(WRITE, Scope.VERB)
-                    ? null
-                    : "write, on any noun or verb";
+    private static final RequiredAccess WRITE_SOMETHING = (rights, _) -> rights.hasSome(WRITE, Scope.NOUN)
+                    || rights.hasSome(WRITE, Scope.VERB)
+                    || (rights.grants().hasRole() && rights.grants().storesFiles())
+            ? null
+            : "write, on any noun or verb";
 
     /** Each route then checks the file itself. */
     private static final RequiredAccess USE_SOMETHING = (rights, noun) ->
-            WRITE_SOMETHING.isMetBy(rights, noun) ? null : RequiredAccess.READ_SOME_MESSAGE.missing(rights, noun);
+            WRITE_SOMETHING.isMetBy(rights, noun) || rights.grants().readsSomething()
+                    ? null
+                    : RequiredAccess.READ_SOME_MESSAGE.missing(rights, noun);
 
     private final ApiContext context;
 
@@ -47,9 +50,9 @@ public final class FileRoutes {
         return List.of(
                 Route.of("POST", "/files", upload, this::upload).needs(WRITE_SOMETHING),
                 Route.get("/files/{id}", "The bytes of a file", Bytes.class, this::download)
-                        .needs(USE_SOMETHING),
+                        .needs(RequiredAccess.alsoForAnyone(USE_SOMETHING)),
                 Route.get("/files/{id}/about", "The name, type and size of a file", FileView.class, this::about)
-                        .needs(USE_SOMETHING),
+                        .needs(RequiredAccess.alsoForAnyone(USE_SOMETHING)),
                 Route.of("POST", "/files/{id}/links", link, this::link).needs(USE_SOMETHING),
                 Route.get("/files/{id}/signed/{token}", "The bytes of a file, by a link", Bytes.class, this::signed)
                         .needs(RequiredAccess.NO_CREDENTIAL));

@@ -20,6 +20,8 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.EntityVersions;
+import kontor.ingress.routes.VisibleRows;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -96,7 +98,7 @@ public final class HistoryRoutes {
                             this::history,
                             "limit",
                             "cursor")
-                    .needs(RequiredAccess.noun(READ)));
+                    .needs(RequiredAccess.READ_ROWS));
             routes.add(Route.of(
                             "POST",
                             entity + "/replay",
@@ -113,18 +115,20 @@ public final class HistoryRoutes {
     }
 
     private Reply history(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var rows = context.rows(call);
+        var noun = rows.noun();
         var id = call.variable("id");
         var cursor = call.query().number("cursor", 0);
         long after = cursor == null ? 0 : cursor;
         int limit = call.query().limit();
-        long newest = Futures.await(context.store().entity(noun.name(), id))
-                .orElseThrow(() -> unknown(noun, id))
-                .version();
-        if (acceptsNdjson(call)) {
-            return lines(noun, id, after);
+        long newest = rows.entity(id).version();
+        if (newest == 0) {
+            throw unknown(noun, id);
         }
-        var page = Futures.await(context.store().history(noun.name(), id, after, limit));
+        if (acceptsNdjson(call)) {
+            return lines(rows, id, after, call.by());
+        }
+        var page = rows.history(id, after, limit, call.by());
         var next = page.isEmpty() || page.getLast().version() >= newest
                 ? null
                 : Long.toString(page.getLast().version());
@@ -141,12 +145,12 @@ public final class HistoryRoutes {
         return accept != null && accept.contains(NDJSON);
     }
 
-    private Reply lines(NounModel noun, String id, long after) {
+    private static Reply lines(VisibleRows rows, String id, long after, @Nullable String by) {
         return Reply.streamed(
                 NDJSON,
-                out -> versions.forEachEvent(noun, id, after, event -> {
+                out -> rows.forEachEvent(id, after, by, event -> {
                     try {
-                        out.write(Bodies.bytes(Entry.of(noun, event)));
+                        out.write(Bodies.bytes(Entry.of(rows.noun(), event)));
                         out.write('\n');
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);

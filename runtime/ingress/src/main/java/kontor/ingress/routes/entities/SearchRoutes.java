@@ -1,7 +1,5 @@
 package kontor.ingress.routes.entities;
 
-import static kontor.kernel.access.Permission.Operation.READ;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
+import kontor.ingress.routes.VisibleRows;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
@@ -24,8 +23,6 @@ import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.port.Embedder;
-import kontor.kernel.port.Futures;
-import kontor.kernel.port.Queries;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
@@ -38,8 +35,7 @@ public final class SearchRoutes {
     public static final int MAX_LIMIT = 1_000;
     private static final List<String> MEMBERS = Bodies.members(Search.class);
 
-    private final Function<String, NounModel> nouns;
-    private final Queries store;
+    private final Function<Call, VisibleRows> visible;
     private final Embedder embedder;
 
     @Schema(
@@ -57,36 +53,38 @@ public final class SearchRoutes {
     /**
      * Creates the routes.
      *
-     * @param nouns looks up a noun by its name, and refuses an unknown one
-     * @param store the store with the rows
+     * @param visible returns the rows that a call may read, and refuses an unknown noun
      * @param embedder computes a text's embedding; it must be the one that computed those of the rows
      */
-    public SearchRoutes(Function<String, NounModel> nouns, Queries store, Embedder embedder) {
-        this.nouns = nouns;
-        this.store = store;
+    public SearchRoutes(Function<Call, VisibleRows> visible, Embedder embedder) {
+        this.visible = visible;
         this.embedder = embedder;
     }
 
     public List<Route> routes() {
         var doc = new Route.Doc(
                 "Rows nearest in meaning to a text or an embedding", List.of(), Search.class, 200, Found.class);
-        return List.of(Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.noun(READ)));
+        return List.of(Route.of("POST", "/db/{noun}/search", doc, this::search).needs(RequiredAccess.READ_ROWS));
     }
 
     /** A search. Exactly one of text and vector is set. */
     private record SearchRequest(@Nullable String text, float @Nullable [] vector, int limit, Filter where) {}
 
     private Reply search(Call call) {
-        var noun = nouns.apply(call.variable("noun"));
-        if (!Meaning.any(noun)) {
+        var seen = visible.apply(call);
+        var noun = seen.noun();
+        if (!seen.scope().isSearchable()) {
             throw new KontorException(
                     Code.NOT_SEARCHABLE,
-                    noun.name() + " has no @Searchable field, so it has no embeddings; mark a text field, or use"
+                    noun.name()
+                            + (Meaning.any(seen.scope().stored())
+                                    ? " is searched by fields that this caller may not read; use"
+                                    : " has no @Searchable field, so it has no embeddings; mark a text field, or use")
                             + " GET /db/" + noun.name() + "?where=");
         }
         var request = read(call.json(Admission.MAX_DATA), noun);
         var vector = request.vector != null ? request.vector : embedder.embed(String.valueOf(request.text));
-        var found = Futures.await(store.nearest(noun.name(), vector, request.where, request.limit));
+        var found = seen.nearest(vector, request.where, request.limit);
         var rows = found.stream()
                 .map(one -> new Scored(Row.of(one.row().id(), one.row().entity()), one.score()));
         return Reply.json(200, new Found(rows.toList(), null));

@@ -14,6 +14,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
 import kontor.ingress.routes.MessageReplies;
+import kontor.ingress.routes.PolicySender;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Refusal;
@@ -36,7 +37,8 @@ public final class VerbRoutes {
             if (subject != null
                     && parts.length == 2
                     && verb.external()
-                    && isEntityId(parts[0], subject)
+                    && context.model().noun(parts[0]) != null
+                    && verb.isAboutEntityOf(parts[0])
                     && !isReserved(parts[0], parts[1])) {
                 routes.add(route("/db/" + parts[0] + "/id/{id}/" + parts[1], verb, subject));
                 routes.add(route("/db/" + parts[0] + "/{id}/" + parts[1], verb, subject));
@@ -50,12 +52,6 @@ public final class VerbRoutes {
         return verb.equals("forget") && context.model().personal().persons().contains(noun);
     }
 
-    // Whether the noun has entities, and the subject is the id of one of them.
-    private boolean isEntityId(String noun, String subject) {
-        var named = Character.toLowerCase(noun.charAt(0)) + noun.substring(1);
-        return context.model().noun(noun) != null && (subject.equals("id") || subject.equals(named));
-    }
-
     private Route route(String pattern, VerbModel verb, String subject) {
         var doc = new Route.Doc(
                 "Sends " + verb.name() + " about one entity, and waits for the outcome",
@@ -64,7 +60,9 @@ public final class VerbRoutes {
                 200,
                 Done.class);
         return Route.of("POST", pattern, doc, call -> send(call, verb, subject))
-                .needs(RequiredAccess.of(Permission.verb(WRITE, verb.name())));
+                .needs(RequiredAccess.alsoForAnyone((rights, _) -> rights.maySend(verb.name())
+                        ? null
+                        : Permission.verb(WRITE, verb.name()).toString()));
     }
 
     private Reply send(Call call, VerbModel verb, String subject) {
@@ -74,7 +72,11 @@ public final class VerbRoutes {
         }
         var inbound = context.inbound(
                 call, "/http/" + verb.name(), verb.name(), object.deepCopy().put(subject, call.variable("id")));
-        var message = new FileRights(context, call).admit(Admission.admit(context.model(), inbound), "");
-        return MessageReplies.outcome(context.submitter().submitAsPreferred(call, message));
+        var sender = new PolicySender(context, call);
+        var isGranted = sender.sends(verb.name());
+        var message =
+                isGranted ? sender.admit(inbound, "/http/" + verb.name()) : Admission.admit(context.model(), inbound);
+        var admitted = context.submitter().submitAsPreferred(call, new FileRights(context, call).admit(message, ""));
+        return MessageReplies.outcome(isGranted ? sender.shown(admitted) : admitted);
     }
 }

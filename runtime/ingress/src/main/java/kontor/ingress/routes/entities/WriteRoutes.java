@@ -1,7 +1,6 @@
 package kontor.ingress.routes.entities;
 
 import static kontor.kernel.access.Permission.Operation.ADMINISTER;
-import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +21,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.EntityVersions;
 import kontor.ingress.routes.FileRights;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
@@ -34,17 +34,17 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PendingErasure;
+import kontor.kernel.policy.GrantedWrites;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** Writes under {@code /db}. Each is a message whose run performs the write, as a rule's run would. */
 public final class WriteRoutes {
     private final ApiContext context;
-    private final EntityVersions versions;
 
-    public WriteRoutes(ApiContext context, EntityVersions versions) {
+    public WriteRoutes(ApiContext context) {
         this.context = context;
-        this.versions = versions;
     }
 
     public List<Route> routes() {
@@ -63,7 +63,7 @@ public final class WriteRoutes {
                                     204,
                                     null),
                             this::delete)
-                    .needs(RequiredAccess.noun(WRITE)));
+                    .needs(RequiredAccess.WRITE_ROWS));
         }
         return routes;
     }
@@ -88,7 +88,7 @@ public final class WriteRoutes {
             String method, String pattern, String summary, Class<?> body, int status, Route.Handler handler) {
         var parameters = List.of("Idempotency-Key", "If-Match", "Prefer", "traceparent");
         return Route.of(method, pattern, new Route.Doc(summary, parameters, body, status, Row.class), handler)
-                .needs(RequiredAccess.noun(WRITE));
+                .needs(RequiredAccess.WRITE_ROWS);
     }
 
     // --- the writes
@@ -98,7 +98,9 @@ public final class WriteRoutes {
         var body = json(call);
         var id = id(call, body);
         var write = new Write(call, noun, id);
-        var message = HttpWrite.create(noun, id, body, write.asked());
+        var message = write.granted == null
+                ? HttpWrite.create(noun, id, body, write.asked())
+                : write.granted.create(body, write.asked());
         return write.submit(message);
     }
 
@@ -106,7 +108,11 @@ public final class WriteRoutes {
         var noun = context.noun(call.variable("noun"));
         var id = call.variable("id");
         var write = new Write(call, noun, id);
-        return write.submit(HttpWrite.update(noun, id, withoutSameId(json(call), id), write.asked()));
+        var changes = withoutSameId(json(call), id);
+        return write.submit(
+                write.granted == null
+                        ? HttpWrite.update(noun, id, changes, write.asked())
+                        : write.granted.update(changes, write.asked()));
     }
 
     private Reply delete(Call call) {
@@ -114,7 +120,10 @@ public final class WriteRoutes {
         var id = call.variable("id");
         var write = new Write(call, noun, id);
         if (!call.query().flag("forget")) {
-            return write.submit(HttpWrite.delete(noun, id, write.asked()));
+            return write.submit(
+                    write.granted == null
+                            ? HttpWrite.delete(noun, id, write.asked())
+                            : write.granted.delete(write.asked()));
         }
         call.require(Permission.noun(ADMINISTER, noun.name()));
         if (!context.model().personal().isPerson(noun)) {
@@ -174,10 +183,16 @@ public final class WriteRoutes {
         private final NounModel noun;
         private final String id;
 
+        /** Null if the caller has the permission to write every row. */
+        private final @Nullable GrantedWrites granted;
+
         Write(Call call, NounModel noun, String id) {
             this.call = call;
             this.noun = noun;
             this.id = id;
+            this.granted = call.rights().has(Permission.noun(WRITE, noun.name()))
+                    ? null
+                    : new GrantedWrites(context.model(), call.rights().grants(), context.store(), noun, id);
             Admission.checkId(id, "/id");
         }
 
@@ -199,7 +214,7 @@ public final class WriteRoutes {
             return switch (admitted.answer()) {
                 case Outcome.Done(var value) when value.has(PendingErasure.MEMBER) -> pending(admitted, value);
                 case Outcome.Done(var value) -> answer(value);
-                case Outcome.Refused(var code, var detail) -> Problems.of(code, detail);
+                case Outcome.Refused(var code, var detail) -> refused(code, detail, List.of());
                 case null -> unanswered(admitted);
             };
         }
@@ -228,9 +243,10 @@ public final class WriteRoutes {
             if (status == 204) {
                 return Reply.empty(204);
             }
-            var whole = Row.of(id, written(value.path("version").asLong()));
-            var reads = call.rights().has(Permission.noun(READ, noun.name()));
-            var row = DbRoutes.row(status, reads ? whole : whole.withoutState());
+            var written = written(value.path("version").asLong());
+            var shown = call.rights().scope(noun).show(id, written);
+            var row = DbRoutes.row(
+                    status, shown.state() == null ? Row.of(id, written).withoutState() : Row.of(id, shown));
             return status == 201
                     ? row.with(
                             HeaderNames.LOCATION,
@@ -243,19 +259,37 @@ public final class WriteRoutes {
             var now = context.entity(noun, id);
             return now.version() == version && now.exists()
                     ? now
-                    : versions.at(noun, id, version).orElse(now);
+                    : new EntityVersions(context.store()).at(noun, id, version).orElse(now);
         }
 
         private Reply problem(int status, JsonNode value) {
             var exists = status == 409 && Preconditions.ifNoneMatch(call);
             var code = exists ? Code.OTHER_VERSION.id() : value.path("code").asText();
-            return Problems.of(exists ? 412 : status, code, value.path("detail").asText(), problems(value));
+            return granted == null
+                    ? Problems.of(
+                            exists ? 412 : status, code, value.path("detail").asText(), problems(value))
+                    : refusedUnderPolicy(value);
+        }
+
+        private Reply refusedUnderPolicy(JsonNode value) {
+            var code = value.path("code").asText();
+            var isTaken = Code.ENTITY_EXISTS.is(code) && Preconditions.ifNoneMatch(call);
+            return refused(
+                    isTaken ? Code.OTHER_VERSION.id() : code,
+                    value.path("detail").asText(),
+                    problems(value));
+        }
+
+        private Reply refused(String code, String detail, List<Problem> problems) {
+            return granted == null
+                    ? Problems.of(code, detail)
+                    : Problems.of(granted.shown(new Refusal(code, detail, problems)));
         }
 
         private Reply unanswered(Admitted admitted) {
             for (var run : admitted.runs()) {
                 if (run.state().ended() && run.error() != null) {
-                    return Problems.of(run.error().code(), run.error().detail());
+                    return refused(run.error().code(), run.error().detail(), List.of());
                 }
             }
             return Reply.json(202, Accepted.of(admitted))

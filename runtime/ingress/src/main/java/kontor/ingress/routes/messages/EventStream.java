@@ -10,7 +10,7 @@ import kontor.ingress.bodies.Bodies;
 import kontor.ingress.bodies.MessageBodies.MessageView;
 
 /** One open event stream, written by the request's own thread. */
-final class EventStream {
+public final class EventStream {
     /** The number of messages in one read. */
     static final int PAGE = 500;
 
@@ -22,6 +22,8 @@ final class EventStream {
     /** A stream with {@code newest} batches the messages that arrive within this time. */
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    private static final int CHUNK_BYTES = 16 * 1024;
+
     private final OutputStream out;
     private final Thread thread = Thread.currentThread();
     private final AtomicBoolean woken = new AtomicBoolean();
@@ -32,12 +34,12 @@ final class EventStream {
         this.out = out;
     }
 
-    boolean open() {
+    public boolean open() {
         return !closed && !thread.isInterrupted();
     }
 
     /** Signals that there may be new messages. Any thread may call it; it never blocks. */
-    void wake() {
+    public void wake() {
         if (!woken.getAndSet(true)) {
             LockSupport.unpark(thread);
         }
@@ -49,7 +51,7 @@ final class EventStream {
     }
 
     /** Sends a keep-alive comment if one is due, then waits until the stream is woken or the poll interval ends. */
-    void await() throws IOException {
+    public void await() throws IOException {
         if (System.nanoTime() - lastWrite > KEEP_ALIVE.toNanos()) {
             comment("keep-alive");
         }
@@ -75,6 +77,17 @@ final class EventStream {
     /** Sends an event. Neither an id nor JSON text contains line breaks. */
     void send(String id, MessageView data) throws IOException {
         write("id: " + id + "\ndata: " + Bodies.text(data) + "\n\n");
+    }
+
+    /** Sends JSON at once, as an event with a name, or as an ordinary message if the name is empty. */
+    public void sendNow(String event, byte[] json) throws IOException {
+        write(event.isEmpty() ? "data: " : "event: " + event + "\ndata: ");
+        // In pieces, because each write has a deadline of its own.
+        for (int from = 0; from < json.length; from += CHUNK_BYTES) {
+            out.write(json, from, Math.min(CHUNK_BYTES, json.length - from));
+        }
+        write("\n\n");
+        out.flush();
     }
 
     /** Tells the client that messages were skipped. */

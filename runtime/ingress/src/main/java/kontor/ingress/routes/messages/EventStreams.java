@@ -22,20 +22,20 @@ public final class EventStreams {
 
     /** The work of a stream while it is open. */
     @FunctionalInterface
-    interface Body {
+    public interface Body {
         void run(EventStream stream) throws IOException;
     }
 
     /** Refused (KON-1504) if no slot is free. It takes none, because the connection may fail before {@link #run}. */
     void requireRoom() {
-        if (free.availablePermits() == 0) {
+        if (!hasRoom()) {
             throw new KontorException(
                     Code.TOO_MANY_WAITING, max + " event streams are open already (http.limits.streams); close one");
         }
     }
 
     /** Runs a stream in a slot. If another one has just taken the last slot, it ends at once, and its client reconnects. */
-    void run(OutputStream out, Body body) throws IOException {
+    public void run(OutputStream out, Body body) throws IOException {
         if (!free.tryAcquire()) {
             return;
         }
@@ -49,6 +49,10 @@ public final class EventStreams {
             open.remove(stream);
             free.release();
         }
+    }
+
+    public boolean hasRoom() {
+        return free.availablePermits() > 0;
     }
 
     public int count() {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import kontor.ingress.bodies.MessageBodies.Accepted;
 import kontor.ingress.bodies.MessageBodies.Done;
 import kontor.ingress.bodies.MessageBodies.MessageView;
@@ -22,6 +23,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
 import kontor.ingress.routes.MessageReplies;
+import kontor.ingress.routes.PolicySender;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Admission.Inbound;
@@ -94,7 +96,8 @@ public final class EventsRoutes {
 
     private Reply post(Call call) {
         var messages = new ArrayList<Message>();
-        var posted = reader.read(call, event -> messages.add(admit(call, event)));
+        var posted =
+                reader.read(call, event -> messages.add(admit(call, event, Message.EVENTS, SenderPermissions::check)));
         var wait = Prefer.waitTime(call.headers());
         var timeout = wait == null ? Duration.ZERO : wait;
         var reply = switch (posted.form()) {
@@ -108,38 +111,42 @@ public final class EventsRoutes {
     private Reply postVerb(Call call) {
         var name = call.variable("verb");
         var inbound = context.inbound(call, "/http/" + name, name, call.json(context.maxBodyBytes()));
-        SenderPermissions.checkVerb(call, inbound);
-        var message = admitPermitted(call, inbound);
+        var message = admit(call, inbound, "/http/" + name, SenderPermissions::checkVerb);
         var verb = context.model().verb(message.type());
         var usual = verb != null && verb.kind() == VerbModel.Kind.COMMAND ? Prefer.MAX_WAIT : Duration.ZERO;
         var wait = Objects.requireNonNullElse(Prefer.waitTime(call.headers()), usual);
-        var admitted = SenderPermissions.redact(
-                call,
-                context.store(),
-                message,
-                context.submitter().submit(message, wait, call.idempotencyKey() == null));
+        var admitted = shown(call, message, context.submitter().submit(message, wait, call.idempotencyKey() == null));
         var reply = wait.isZero() ? Reply.json(202, Accepted.of(admitted)) : MessageReplies.outcome(admitted);
         return reply.with(Call.TRACEPARENT, admitted.traceparent());
     }
 
     private Reply single(Call call, Message message, Duration wait, boolean fresh) {
-        var admitted = SenderPermissions.redact(
-                call, context.store(), message, context.submitter().submit(message, wait, fresh));
+        var admitted = shown(call, message, context.submitter().submit(message, wait, fresh));
         var reply = !wait.isZero() && admitted.done()
                 ? Reply.json(200, Done.of(admitted))
                 : Reply.json(202, Accepted.of(admitted));
         return reply.with(Call.TRACEPARENT, admitted.traceparent());
     }
 
-    private Message admit(Call call, Inbound inbound) {
-        SenderPermissions.check(call, inbound);
-        return admitPermitted(call, inbound);
+    private Message admit(Call call, Inbound inbound, String routeSource, BiConsumer<Call, Inbound> permissions) {
+        var sender = new PolicySender(context, call);
+        Message message;
+        if (sender.sends(inbound.type())) {
+            SenderPermissions.checkAudience(call, inbound);
+            message = sender.admit(inbound, routeSource);
+        } else {
+            permissions.accept(call, inbound);
+            message = Admission.admit(
+                    context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
+        }
+        return new FileRights(context, call).admit(message, inbound.pointer());
     }
 
-    private Message admitPermitted(Call call, Inbound inbound) {
-        var message = Admission.admit(
-                context.model(), inbound.type().equals(ApiTokens.CALLED) ? withoutToken(inbound) : inbound);
-        return new FileRights(context, call).admit(message, inbound.pointer());
+    private Admitted shown(Call call, Message message, Admitted admitted) {
+        var sender = new PolicySender(context, call);
+        return sender.sends(message.type())
+                ? sender.shown(admitted)
+                : SenderPermissions.redact(call, context.store(), message, admitted);
     }
 
     private Inbound withoutToken(Inbound inbound) {
@@ -161,8 +168,7 @@ public final class EventsRoutes {
         var distinct = DistinctMessages.of(messages);
         var submitted = messages.isEmpty() ? List.<Admitted>of() : submit(distinct.messages, messages, wait);
         var admitted = new ArrayList<Admitted>(submitted.size());
-        submitted.forEach(one -> admitted.add(
-                SenderPermissions.redact(call, context.store(), distinct.messages.get(admitted.size()), one)));
+        submitted.forEach(one -> admitted.add(shown(call, distinct.messages.get(admitted.size()), one)));
         var done = !wait.isZero() && admitted.stream().allMatch(Admitted::done);
         return Reply.json(done ? 200 : 202, answers(distinct.indexes, admitted, done));
     }

@@ -38,7 +38,11 @@ final class SenderPermissions {
             return;
         }
         call.require(Permission.verb(WRITE, inbound.type()));
-        // An email to an audience reads the rows of a noun, and copies them into deliveries.
+        checkAudience(call, inbound);
+    }
+
+    /** An email to an audience reads the rows of a noun, and copies them into deliveries. */
+    static void checkAudience(Call call, Inbound inbound) {
         if (inbound.type().equals("Email.send") && inbound.data().hasNonNull("audience")) {
             call.require(
                     Permission.noun(READ, inbound.data().at("/audience/noun").asText()));

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.KeyAdmin;
+import kontor.ingress.access.KeyClaims;
 import kontor.ingress.bodies.Bodies;
 import kontor.ingress.bodies.KeyBodies.Key;
 import kontor.ingress.bodies.KeyBodies.KeyList;
@@ -26,6 +27,7 @@ import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
+import kontor.kernel.policy.Policies;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ public final class KeysRoutes {
 
     private final Authenticator authenticator;
     private final Policy policy;
+    private final Policies policies;
     private final Roles roles;
     private final KeyAdmin admin;
 
@@ -46,6 +49,10 @@ public final class KeysRoutes {
     record NewKey(
             String name,
             List<String> roles,
+
+            @Schema("For policies: each claim is a text or a list of texts") @Omitted @Nullable
+            ObjectNode claims,
+
             @Omitted @Nullable Instant expiresAt) {}
 
     @Schema(name = "KeyRotation")
@@ -61,7 +68,8 @@ public final class KeysRoutes {
     public KeysRoutes(ApiContext context, Authenticator authenticator, Policy policy) {
         this.authenticator = authenticator;
         this.policy = policy;
-        this.roles = context.settings().access().roles();
+        this.policies = authenticator.policies();
+        this.roles = context.settings().access().roles().with(policies.roles());
         this.admin = new KeyAdmin(
                 authenticator.keys(), roles, context.settings().keys().keySet());
     }
@@ -92,7 +100,12 @@ public final class KeysRoutes {
         var wanted = given.valueStream().map(JsonNode::textValue).toList();
         wanted.forEach(this::requireTarget);
         var expires = body.hasNonNull("expiresAt") ? expiry(body) : null;
-        var made = admin.add(JsonMembers.required(body, "name", ""), wanted, expires, call.by());
+        var claims = KeyClaims.read(body.path("claims"));
+        var made = admin.add(JsonMembers.required(body, "name", ""), wanted, claims, expires, call.by());
+        var missing = KeyClaims.missing(policies, wanted, claims);
+        if (!missing.isEmpty()) {
+            made.set("missingClaims", Json.of(missing));
+        }
         return logged(call, "added", 201, made.put("open", authenticator.open()));
     }
 

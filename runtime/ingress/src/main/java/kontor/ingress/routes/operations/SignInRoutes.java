@@ -1,7 +1,5 @@
 package kontor.ingress.routes.operations;
 
-import static kontor.kernel.access.Permission.Operation.READ;
-
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.HeaderNames;
 import java.util.List;
@@ -12,6 +10,7 @@ import kontor.ingress.access.OidcClient;
 import kontor.ingress.access.Principal;
 import kontor.ingress.bodies.Bodies;
 import kontor.ingress.bodies.Bodies.AnyObject;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reply;
@@ -22,6 +21,7 @@ import kontor.ingress.routes.JsonMembers;
 import kontor.kernel.access.Permission;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
+import kontor.kernel.policy.Policies;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +43,12 @@ public final class SignInRoutes {
             "send", RequiredAccess.SEND_SOME_VERB,
             "runs", RequiredAccess.SEE_SOME_BUSINESS,
             "operate", RequiredAccess.OPERATE_SOME_BUSINESS,
-            "tasks", RequiredAccess.of(Permission.noun(READ, "Task")),
-            "deliveries", RequiredAccess.of(Permission.noun(READ, "Delivery")));
+            "tasks", seeing("Task"),
+            "deliveries", seeing("Delivery"));
 
     private final ApiContext context;
     private final Keys keys;
+    private final Policies policies;
     private final @Nullable OidcClient provider;
 
     @Schema(name = "Caller")
@@ -57,12 +58,18 @@ public final class SignInRoutes {
             @Nullable String expiresAt,
             List<String> roles,
             List<String> permissions,
-            List<String> areas) {}
+            List<String> areas,
+            @Omitted @Nullable Map<String, List<String>> claims) {}
 
-    public SignInRoutes(ApiContext context, Keys keys, @Nullable OidcClient provider) {
+    public SignInRoutes(ApiContext context, Keys keys, Policies policies, @Nullable OidcClient provider) {
+        this.policies = policies;
         this.context = context;
         this.keys = keys;
         this.provider = provider;
+    }
+
+    private static RequiredAccess seeing(String noun) {
+        return (rights, _) -> RequiredAccess.READ_ROWS.missing(rights, noun);
     }
 
     public List<Route> routes() {
@@ -90,7 +97,12 @@ public final class SignInRoutes {
 
     private Reply me(Call call) {
         var caller = Objects.requireNonNull(call.principal());
-        var permissions = context.settings().access().roles().permissions(caller.roles()).stream()
+        var permissions = context
+                .settings()
+                .access()
+                .roles()
+                .permissions(caller.kind() == Principal.Kind.CUSTOMER ? List.of() : caller.roles())
+                .stream()
                 .map(Permission::toString);
         var areas = AREAS.entrySet().stream()
                 .filter(area -> area.getValue().isMetBy(call.rights(), ""))
@@ -102,7 +114,8 @@ public final class SignInRoutes {
                 Bodies.time(caller.expiresAt()),
                 caller.roles(),
                 permissions.toList(),
-                areas.toList()));
+                areas.toList(),
+                caller.claims().isEmpty() ? null : caller.claims()));
     }
 
     private Reply start(Call call) {
@@ -120,8 +133,13 @@ public final class SignInRoutes {
         var person = client.finish(
                 JsonMembers.required(body, "code", ""),
                 JsonMembers.required(body, "verifier", ""),
-                JsonMembers.required(body, "redirect", ""));
-        var roles = context.settings().access().roles().ofNamed(person.isNamed(), person.roles(), person.groups());
+                JsonMembers.required(body, "redirect", ""),
+                policies.claims());
+        var roles = context.settings()
+                .access()
+                .roles()
+                .with(policies.roles())
+                .ofNamed(person.isNamed(), person.roles(), person.groups());
         if (roles.isEmpty()) {
             throw new KontorException(
                     Code.NO_ROLE,
@@ -129,7 +147,7 @@ public final class SignInRoutes {
                             + " identity provider, or groups or people in http.roles): "
                             + String.join("; ", person.hindrances()));
         }
-        var key = keys.signIn(person.name(), roles, client.session(), client.stamp());
+        var key = keys.signIn(person.name(), roles, person.claims(), client.session(), client.stamp());
         return reply(Json.object().put("name", person.name()).put("key", key));
     }
 

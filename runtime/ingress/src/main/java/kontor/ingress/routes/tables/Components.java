@@ -1,14 +1,11 @@
 package kontor.ingress.routes.tables;
 
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
-import kontor.sdk.Ref;
-import org.jspecify.annotations.Nullable;
+import kontor.kernel.policy.References;
 
 /** Reads from a noun's record which components refer to other entities. */
 final class Components {
@@ -28,7 +25,7 @@ final class Components {
             if (shape instanceof Shape.Struct nested) {
                 collect(model, nested, above + field.name() + ".", found);
             } else if (shape instanceof Shape.Text) {
-                var declared = referred(record.declaredType(field));
+                var declared = References.target(record.declaredType(field));
                 model.nouns().stream()
                         .filter(noun -> declared == null
                                 ? field.form() == null && isNamedLike(field.name(), noun)
@@ -41,14 +38,5 @@ final class Components {
 
     private static boolean isNamedLike(String field, NounModel noun) {
         return field.equalsIgnoreCase(noun.name()) || field.equalsIgnoreCase(noun.name() + "Id");
-    }
-
-    /** Returns the record of a {@link Ref}, or of a collection of them; null for any other type. */
-    private static @Nullable Type referred(@Nullable Type type) {
-        if (!(type instanceof ParameterizedType generic)) {
-            return null;
-        }
-        var argument = generic.getActualTypeArguments()[0];
-        return generic.getRawType() == Ref.class ? argument : referred(argument);
     }
 }

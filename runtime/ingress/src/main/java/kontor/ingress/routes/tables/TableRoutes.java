@@ -1,6 +1,5 @@
 package kontor.ingress.routes.tables;
 
-import static kontor.kernel.access.Permission.Operation.READ;
 import static kontor.kernel.access.Permission.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.QueryString;
@@ -27,6 +27,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.VisibleRows;
 import kontor.ingress.routes.entities.DbRoutes;
 import kontor.kernel.access.Permission;
 import kontor.kernel.model.Json;
@@ -57,7 +58,10 @@ public final class TableRoutes {
             Map<String, String> references,
 
             boolean mayCreate,
-            boolean mayChange) {}
+            boolean mayChange,
+
+            @Schema("Whether a policy restricts the caller to some rows or fields") @Omitted @Nullable
+            Boolean restricted) {}
 
     public TableRoutes(ApiContext context) {
         this.context = context;
@@ -77,30 +81,39 @@ public final class TableRoutes {
                 "The matching rows as an .xlsx file", List.of("where", "sort", "columns"), null, 200, null);
         routes.add(Route.of("GET", "/workbooks/{noun}", workbook, this::workbook));
         return routes.stream()
-                .map(route -> route.needs(RequiredAccess.noun(READ)))
+                .map(route -> route.needs(RequiredAccess.READ_ROWS))
                 .toList();
     }
 
     private Reply layout(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var visible = context.rows(call);
+        var noun = visible.noun();
         var references = new LinkedHashMap<String, String>();
         Components.references(context.model(), noun).forEach((field, target) -> {
-            if (call.rights().has(Permission.noun(READ, target.name()))) {
+            if (call.rights().seesRows(target.name())) {
                 references.put(field, target.name());
             }
         });
         var writes = call.rights().has(Permission.noun(WRITE, noun.name()));
-        return Reply.json(200, new Layout(JsonSchema.forApi(noun.shape()), references, writes, writes && !noun.fact()));
+        var grants = call.rights().grants();
+        return Reply.json(
+                200,
+                new Layout(
+                        JsonSchema.forApi(noun.shape()),
+                        references,
+                        writes || grants.creates(noun.name()),
+                        (writes || grants.writes(noun.name())) && !noun.fact(),
+                        visible.scope().isWhole() ? null : true));
     }
 
     private Reply sums(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var visible = context.rows(call);
         var query = call.query();
         var per = Objects.requireNonNullElse(query.choice("per", Sums.Period.class), Sums.Period.MONTH);
         var sums = new Sums(
-                noun,
+                visible.noun(),
                 new Sums.Asked(query.text("sum"), query.text("by"), query.text("over"), per, zone(query.text("zone"))));
-        rows(call, noun, Function.identity()).forEachRemaining(sums::add);
+        rows(call, visible, Function.identity()).forEachRemaining(sums::add);
         return Reply.json(200, sums.result());
     }
 
@@ -114,16 +127,17 @@ public final class TableRoutes {
     }
 
     private Reply workbook(Call call) {
-        var noun = context.noun(call.variable("noun"));
+        var visible = context.rows(call);
+        var noun = visible.noun();
         var columns = columns(noun, call.query().text("columns"));
-        long count = Futures.await(context.store().count(noun.name(), DbRoutes.where(call, noun)));
+        long count = Futures.await(visible.count(DbRoutes.where(call, noun)));
         if (count > WorkbookExport.MAX_ROWS) {
             throw new KontorException(
                     Code.TOO_MANY_ROWS_TO_DOWNLOAD,
                     count + " rows match, and a sheet holds " + WorkbookExport.MAX_ROWS
                             + "; narrow the condition, or use ./kontor export --csv");
         }
-        var rows = rows(call, noun, row -> cells(row, columns));
+        var rows = rows(call, visible, row -> cells(row, columns));
         var shape = new Shape.Struct(Object.class, columns, false);
         return Reply.streamed(WORKBOOK, out -> WorkbookExport.writeAll(noun.name(), shape, rows, out))
                 .with(
@@ -148,7 +162,8 @@ public final class TableRoutes {
     }
 
     /** Returns the matching rows. The first page is read at once, so that a refusal precedes the reply. */
-    private <T> Iterator<T> rows(Call call, NounModel noun, Function<EntityRow, T> as) {
+    private static <T> Iterator<T> rows(Call call, VisibleRows visible, Function<EntityRow, T> as) {
+        var noun = visible.noun();
         var where = DbRoutes.where(call, noun);
         var sorts = Filters.sorts(call.query().text("sort"), noun);
         return new Iterator<>() {
@@ -160,8 +175,7 @@ public final class TableRoutes {
             }
 
             private void read() {
-                var next =
-                        Futures.await(context.store().rows(noun.name(), where, sorts, QueryString.MAX_LIMIT, cursor));
+                var next = visible.rows(where, sorts, QueryString.MAX_LIMIT, cursor);
                 page = next.items().iterator();
                 cursor = next.cursor();
             }

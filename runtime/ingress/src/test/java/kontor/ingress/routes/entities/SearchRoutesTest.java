@@ -12,12 +12,14 @@ import java.util.Map;
 import kontor.ingress.http.Calls;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
+import kontor.ingress.routes.VisibleRows;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Problem;
+import kontor.kernel.policy.RowScope;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Vectors;
 import kontor.sdk.KontorException;
@@ -56,8 +58,10 @@ class SearchRoutesTest {
 
     private final MemoryStore store = new MemoryStore(List.of(ARTICLE, PLAIN), 8);
     private final Embedder embedder = new Words();
-    private final SearchRoutes routes =
-            new SearchRoutes(name -> name.equals("Plain") ? PLAIN : ARTICLE, store, embedder);
+    private final SearchRoutes routes = new SearchRoutes(
+            call -> new VisibleRows(
+                    store, RowScope.whole(call.variable("noun").equals("Plain") ? PLAIN : ARTICLE), null),
+            embedder);
 
     @BeforeEach
     void articles() {

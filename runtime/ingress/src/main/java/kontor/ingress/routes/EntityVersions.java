@@ -1,10 +1,11 @@
-package kontor.ingress.routes.entities;
+package kontor.ingress.routes;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -22,7 +23,7 @@ public final class EntityVersions {
     }
 
     /** Returns the entity at a version; empty if it did not exist then. */
-    Optional<EntityState> at(NounModel noun, String id, long version) {
+    public Optional<EntityState> at(NounModel noun, String id, long version) {
         var state = fold(noun, id, event -> event.version() <= version);
         return state.exists() && state.version() == version ? Optional.of(state) : Optional.empty();
     }
@@ -49,12 +50,21 @@ public final class EntityVersions {
     }
 
     /** Passes every event after a version to the consumer, in order, with one page in memory at a time. */
-    void forEachEvent(NounModel noun, String id, long after, Consumer<EntityEvent> consumer) {
+    public void forEachEvent(NounModel noun, String id, long after, Consumer<EntityEvent> consumer) {
         var page = page(noun, id, after);
         while (!page.isEmpty()) {
             page.forEach(consumer);
             page = page(noun, id, page.getLast().version());
         }
+    }
+
+    /** Returns all events, in order. A page is read when it is needed. */
+    Stream<EntityEvent> events(NounModel noun, String id) {
+        return Stream.iterate(
+                        page(noun, id, 0),
+                        page -> !page.isEmpty(),
+                        page -> page(noun, id, page.getLast().version()))
+                .flatMap(List::stream);
     }
 
     private List<EntityEvent> page(NounModel noun, String id, long after) {

@@ -1,0 +1,97 @@
+package kontor.node.tenants;
+
+import static kontor.node.cli.CommandLines.kontor;
+import static kontor.node.policy.Ticketing.where;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import kontor.node.access.Caller;
+import kontor.node.change.Sources;
+import kontor.node.policy.Live;
+import kontor.node.policy.Ticketing;
+import kontor.testkit.FreePorts;
+import kontor.testkit.cassandra.CassandraServer;
+import kontor.testkit.postgres.PostgresServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Policies and live queries on two nodes of each shared store. */
+@Tag("slow")
+@Execution(ExecutionMode.SAME_THREAD)
+class TenantsInClusterTest {
+    /** Enough to reach the shards of both nodes. */
+    private static final int SHOWS = 8;
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void onPostgres() throws IOException, SQLException {
+        var server = PostgresServer.shared();
+        var url = "%s?user=%s&password=%s"
+                .formatted(server.url(server.newDatabase()), PostgresServer.USER, server.password());
+        followsTheOtherNode("kontor.store.postgres.url = \"%s\"".formatted(url));
+    }
+
+    @Test
+    void onCassandra() throws IOException {
+        followsTheOtherNode("""
+                kontor.store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", datacenter = datacenter1, keyspace = tickets, timeout = 60 s } }""".formatted(CassandraServer.shared().address().getPort()));
+    }
+
+    private Ticketing start(String name, Sources sources, String store, int port, int seed) throws IOException {
+        return new Ticketing(folder.resolve(name), sources, """
+                %s
+                kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
+                kontor.personal.keys = "%s"
+                kontor.files.place = "%s"
+                """.formatted(
+                        store, port, seed, folder.resolve("keys"), folder.resolve("files")));
+    }
+
+    private void followsTheOtherNode(String store) throws IOException {
+        int seed = FreePorts.one();
+        try (var one = start("one", Ticketing.SOURCES, store, seed, seed)) {
+            var staff = one.staff("jazz");
+            var show = one.show("jazz", true);
+            var narrower = Ticketing.SOURCES.edit("$.Show.title, $.Show.left,", "$.Show.title,");
+            try (var before = new Live(one.anyone(), "/db/Show/" + show);
+                    var other = start("other", narrower, store, FreePorts.one(), seed)) {
+                assertThat(before.next().path("state").has("left")).isTrue();
+                assertThat(before.line()).as("a new release ends the stream").isEqualTo("end");
+                Caller.await(() -> !one.anyone().get("/db/Show/" + show).text().contains("left"));
+
+                Caller.await(() -> one.root().get("/cluster").each("shards").equals(List.of("2", "2")));
+                seesEveryWrite(staff, other);
+            }
+        }
+    }
+
+    private static void seesEveryWrite(Caller staff, Ticketing other) {
+        var foreign = other.show("rock", false);
+        var colleague = other.root().with(staff.key());
+        try (var live = new Live(staff, "/db/Show/count" + where("{'published':false}"))) {
+            live.await("/count", "0");
+            for (int i = 1; i <= SHOWS; i++) {
+                colleague.post(
+                        "/db/Show", "{'id':'s%d','title':'Soirée %d','published':false,'left':1}".formatted(i, i));
+                live.await("/count", Integer.toString(i));
+            }
+        }
+        assertThat(colleague.send("PATCH", "/db/Show/s1", "{'left':{'$inc':2}}").at("/state/left"))
+                .isEqualTo("3");
+        assertThat(staff.send("DELETE", "/db/Show/s2", "").status()).isEqualTo(204);
+        assertThat(staff.get("/db/Show/" + foreign).status()).isEqualTo(404);
+        assertThat(staff.get("/db/Show" + where("{'title':{'$matches':'SOIREE'}}"))
+                        .each("id"))
+                .hasSize(SHOWS - 1);
+        assertThat(other.key("nobody", "'staff'", "{}").get("/db/Booking/count").at("/count"))
+                .isEqualTo("0");
+    }
+}

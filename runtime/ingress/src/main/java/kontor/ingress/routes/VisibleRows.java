@@ -1,0 +1,149 @@
+package kontor.ingress.routes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Gatherer;
+import java.util.stream.Stream;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Layout;
+import kontor.kernel.policy.RowScope;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Filter;
+import kontor.sdk.words.Sort;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of one noun as one caller sees them. Every route that admits callers under a policy reads through this class, which applies their
+ * {@link RowScope} to each query and to each result. All calls block.
+ */
+public final class VisibleRows {
+    private final Queries store;
+    private final EntityVersions versions;
+    private final RowScope scope;
+    private final NounModel stored;
+    private final @Nullable Layout personal;
+
+    /** {@code personal} locates the personal fields of the noun, if it has any. */
+    public VisibleRows(Queries store, RowScope scope, @Nullable Layout personal) {
+        this.store = store;
+        this.versions = new EntityVersions(store);
+        this.scope = scope;
+        this.stored = scope.stored();
+        this.personal = personal;
+    }
+
+    public RowScope scope() {
+        return scope;
+    }
+
+    /** Returns the noun without its hidden fields, for parsing the caller's conditions and sort orders. */
+    public NounModel noun() {
+        return scope.noun();
+    }
+
+    public Page<EntityRow> rows(Filter where, List<Sort<?>> sorts, int limit, @Nullable String cursor) {
+        var page = Futures.await(store.rows(
+                stored.name(),
+                scope.restrict(where, sorts.stream().map(Sort::field)),
+                withSafeCursors(sorts),
+                limit,
+                cursor));
+        return scope.isWhole()
+                ? page
+                : new Page<>(page.items().stream().flatMap(this::shown).toList(), page.cursor());
+    }
+
+    // The cursor of a condition on a personal field may name a row that did not match. That of a sort by such a field
+    // names the last
+    // match, and after the id the field does not change the order.
+    private List<Sort<?>> withSafeCursors(List<Sort<?>> sorts) {
+        var field = personal == null
+                ? null
+                : scope.decidingFields().filter(personal::covers).findFirst().orElse(null);
+        return field == null
+                ? sorts
+                : Stream.<Sort<?>>concat(sorts.stream(), Stream.of(new Sort<>("id", false), new Sort<>(field, false)))
+                        .toList();
+    }
+
+    // A store may read a row again after it has selected it, and then it may have another owner.
+    private Stream<EntityRow> shown(EntityRow row) {
+        var entity = scope.show(row.id(), row.entity());
+        return entity.exists() ? Stream.of(new EntityRow(row.id(), entity)) : Stream.empty();
+    }
+
+    /** Does not block. */
+    public CompletionStage<Long> count(Filter where) {
+        return store.count(stored.name(), scope.restrict(where, Stream.empty()));
+    }
+
+    public List<Scored> nearest(float[] vector, Filter where, int limit) {
+        return Futures.await(store.nearest(stored.name(), vector, scope.restrict(where, scope.searchedFields()), limit))
+                .stream()
+                .flatMap(one -> shown(one.row()).map(row -> new Scored(row, one.score())))
+                .toList();
+    }
+
+    /** Returns an entity, also a deleted one; {@link EntityState#NONE} if there has never been one, or if it is foreign. */
+    public EntityState entity(String id) {
+        return scope.read(store, id);
+    }
+
+    /** Returns an entity at a version, if it is visible both now and as it was then. */
+    public Optional<EntityState> at(String id, long version) {
+        var now = entity(id);
+        if (now.exists() && now.version() == version) {
+            return Optional.of(now);
+        }
+        return isForeign(now) ? Optional.empty() : shown(id, versions.at(stored, id, version));
+    }
+
+    /** Like {@link #at(String, long)}, for an instant. */
+    public Optional<EntityState> at(String id, Instant instant) {
+        return isForeign(entity(id)) ? Optional.empty() : shown(id, versions.at(stored, id, instant));
+    }
+
+    private boolean isForeign(EntityState now) {
+        return !scope.isWhole() && now.state() == null;
+    }
+
+    private Optional<EntityState> shown(String id, Optional<EntityState> entity) {
+        return entity.map(then -> scope.show(id, then)).filter(EntityState::exists);
+    }
+
+    /** Returns a page of the events after a version, for the caller with the name {@code by}. */
+    public List<EntityEvent> history(String id, long after, int limit, @Nullable String by) {
+        return scope.isWhole()
+                ? Futures.await(store.history(stored.name(), id, after, limit))
+                : visibleEvents(id, after, by).limit(limit).toList();
+    }
+
+    /** Passes on all events after a version, with one page in memory at a time. */
+    public void forEachEvent(String id, long after, @Nullable String by, Consumer<EntityEvent> consumer) {
+        if (scope.isWhole()) {
+            versions.forEachEvent(stored, id, after, consumer);
+        } else {
+            visibleEvents(id, after, by).forEach(consumer);
+        }
+    }
+
+    private Stream<EntityEvent> visibleEvents(String id, long after, @Nullable String by) {
+        if (isForeign(entity(id))) {
+            return Stream.empty();
+        }
+        Gatherer<EntityEvent, ?, EntityEvent> visible = Gatherer.ofSequential(
+                () -> new VisibleHistory(scope, id, by),
+                (history, event, downstream) ->
+                        history.next(event).map(downstream::push).orElse(true));
+        return versions.events(stored, id).gather(visible).filter(event -> event.version() > after);
+    }
+}

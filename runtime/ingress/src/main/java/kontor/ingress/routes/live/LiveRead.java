@@ -1,0 +1,29 @@
+package kontor.ingress.routes.live;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kontor.kernel.policy.RowScope;
+import kontor.kernel.where.ChangeTopics;
+import kontor.kernel.where.Filter;
+
+/**
+ * The identity of a read, and the writes that may change its result.
+ *
+ * @param key equal for reads that have the same result, whoever asks
+ * @param topics its {@link ChangeTopics}
+ */
+public record LiveRead(List<Object> key, Set<Integer> topics) {
+    /** Describes a list or a count; {@code options} are whatever else its result depends on. */
+    public static LiveRead ofRows(RowScope scope, Filter where, Object options) {
+        return new LiveRead(
+                List.of(scope.stored().name(), scope.signature(), where, options),
+                ChangeTopics.ofQuery(scope.stored(), scope.restrict(where, Stream.empty())));
+    }
+
+    public static LiveRead ofEntity(RowScope scope, String id, Object options) {
+        return new LiveRead(
+                List.of(scope.stored().name(), scope.signature(), id, options),
+                Set.of(ChangeTopics.ofId(scope.stored(), id)));
+    }
+}

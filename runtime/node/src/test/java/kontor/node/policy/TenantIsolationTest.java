@@ -1,0 +1,161 @@
+package kontor.node.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kontor.node.policy.RandomRequests.Request;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A tenant gets the same answers from two nodes that differ only in another tenant's private data. The requests are drawn from the routes
+ * and tools that an administrator is offered, so a new one is included by itself. The two exceptions are not drawn: that an id or a unique
+ * value is taken.
+ */
+@Tag("slow")
+@Execution(ExecutionMode.SAME_THREAD)
+class TenantIsolationTest {
+    private static final long SEED = Long.getLong("kontor.seed", 54);
+
+    /** Each operation that the caller is not refused outright gets this many requests. */
+    private static final int ROUNDS = "long".equals(System.getProperty("kontor.chaos")) ? 200 : 12;
+
+    private static TwoTenants one;
+    private static TwoTenants other;
+    private static JsonNode document;
+    private static JsonNode tools;
+
+    private final List<String> differences = new ArrayList<>();
+    private final Set<String> succeeded = new TreeSet<>();
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        one = new TwoTenants(folder.resolve("one"), 2 * SEED);
+        other = new TwoTenants(folder.resolve("other"), 2 * SEED + 1);
+        document = one.root().get("/openapi.json").json();
+        // The examples on the class path would only repeat each route for their many nouns.
+        one.root()
+                .get("/db")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(noun -> noun.path("business").asText().matches("kontor\\.(examples|node).*"))
+                .map(noun -> "/\\w+/" + noun.path("noun").asText() + "(/.*)?")
+                .forEach(ofNoun -> document.path("paths")
+                        .properties()
+                        .removeIf(path -> path.getKey().matches(ofNoun)));
+        var list = one.root().mcp("tools/list", "{}").path("result");
+        assertThat(list.has("nextCursor")).isFalse();
+        tools = list.path("tools");
+    }
+
+    @AfterAll
+    static void stop() {
+        one.close();
+        other.close();
+    }
+
+    private void compare(String role, Predicate<Request> chosen, BooleanSupplier isEnough) {
+        var draws = new RandomRequests(new Random(SEED + role.hashCode()), document);
+        var refused = new HashSet<String>();
+        for (int round = 0; round < ROUNDS && !isEnough.getAsBoolean(); round++) {
+            for (var request : Stream.concat(draws.ofRoutes().stream(), draws.ofTools(tools).stream())
+                    .filter(chosen)
+                    .toList()) {
+                if (!refused.contains(request.operation()) && isRefusedOutright(request, compare(role, request))) {
+                    refused.add(request.operation());
+                }
+            }
+        }
+    }
+
+    // The verb of a request to /events is in its body.
+    private static boolean isRefusedOutright(Request request, String answer) {
+        return !request.operation().equals("POST /events")
+                && (answer.contains("KON-1650") || answer.contains("KON-1401"));
+    }
+
+    private String compare(String role, Request request) {
+        var first = one.answer(role, request);
+        var second = other.answer(role, request);
+        if (!first.equals(second) || first.contains("SECRET") || first.startsWith("500")) {
+            differences.add(request + "\n  " + first + "\n  " + second);
+        }
+        if (first.startsWith("2") && !first.contains("\"isError\":true")) {
+            succeeded.add(request.operation());
+        }
+        return first;
+    }
+
+    private void compareAll(String role) {
+        compare(role, _ -> true, () -> !differences.isEmpty());
+        assertThat(differences)
+                .as("the differences with -Dkontor.seed=%d", SEED)
+                .isEmpty();
+    }
+
+    @Test
+    void staffLearnNothingAboutAnotherTenant() {
+        compareAll("staff");
+
+        assertThat(succeeded)
+                .contains(
+                        "GET /db/Show",
+                        "GET /db/Booking/count",
+                        "GET /db/Show/{id}/history",
+                        "GET /sums/Booking",
+                        "GET /workbooks/Show",
+                        "POST /db/Venue/search",
+                        "POST /db/Scan",
+                        "PATCH /db/Show/{id}",
+                        "MCP list_Booking",
+                        "LIVE GET /db/Show",
+                        "POST /files");
+    }
+
+    @Test
+    void aBuyerLearnsNothingAboutAnotherBuyer() {
+        compareAll("buyer");
+
+        assertThat(succeeded)
+                .contains(
+                        "GET /db/Booking",
+                        "GET /db",
+                        "GET /openapi.json",
+                        "POST /verbs/Booking.drop",
+                        "MCP tools/list");
+    }
+
+    @Test
+    void aVisitorLearnsNothingThatIsNotPublished() {
+        compareAll("anyone");
+
+        assertThat(succeeded).contains("GET /db/Show", "POST /verbs/Show.like");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leaks-rows", "leaks-a-field", "leaks-a-file", "leaks-ids", "read:Show"})
+    void aPlantedLeakIsNoticed(String role) {
+        compare(role, request -> request.method().equals("GET"), () -> !differences.isEmpty());
+
+        assertThat(differences).isNotEmpty();
+    }
+}
