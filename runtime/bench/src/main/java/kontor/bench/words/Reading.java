@@ -22,4 +22,12 @@ public record Reading(
      */
     @Verb("sweep")
     public record Sweep(String id) {}
+
+    /**
+     * Touches one reading.
+     *
+     * @param id its id
+     */
+    @Verb("touch")
+    public record Touch(String id) {}
 }

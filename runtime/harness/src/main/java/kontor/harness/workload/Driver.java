@@ -119,7 +119,7 @@ final class Driver {
         awaitDone();
     }
 
-    private Sample round(String label, Load load) {
+    Sample round(String label, Load load) {
         var meter = new Meter(session, contender);
         var outcome = send(label, load);
         var sample = figures(outcome);

@@ -128,8 +128,9 @@ public final class Options {
             names = "--size",
             paramLabel = "N",
             converter = Count.class,
-            description = "The number of rows, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
-                    + " 100k for import, search and growth, and 10k for gate.")
+            description =
+                    "The number of rows, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
+                            + " 100k for import, search and growth, and 10k for gate. For live it is the number of readers, 2k.")
     @Nullable
     Long size;
 
@@ -222,7 +223,7 @@ public final class Options {
     @Option(
             names = "--reuse",
             paramLabel = "FOLDER",
-            description = "Keep the rows of query, each-1m and search in this folder for later invocations.")
+            description = "Keep the rows of query, tenant, each-1m and search in this folder for later invocations.")
     @Nullable
     Path reuse;
 

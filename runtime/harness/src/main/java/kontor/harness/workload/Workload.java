@@ -21,6 +21,8 @@ public enum Workload {
     IMPORT(Imports::run),
     QUERY(Readings::query),
     SEARCH(Search::run),
+    TENANT(Tenants::run),
+    LIVE(LiveQueries::run),
     RECOVER(Restarts::recover),
     FAILOVER(Failover::run),
     ROLLING(Rolling::run),
@@ -46,7 +48,7 @@ public enum Workload {
     }
 
     boolean hasClusters() {
-        return isStream() || this == FAILOVER || this == ROLLING;
+        return isStream() || this == FAILOVER || this == ROLLING || this == LIVE;
     }
 
     /** Whether it is a stream of requests that runs on every store. */
