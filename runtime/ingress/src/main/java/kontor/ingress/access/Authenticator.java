@@ -133,14 +133,20 @@ public final class Authenticator {
         } else if (found == null) {
             found = tokenHolder(token);
         }
+        if (found == null
+                && !issuers.isEmpty()
+                && token.chars().filter(character -> character == '.').count() == 2) {
+            throw new KontorException(
+                    Code.NOT_AUTHENTICATED,
+                    "the token has expired, or its issuer, audience or signature is not accepted here; sign in again");
+        }
         if (found == null) {
             throw new KontorException(
                     Code.NOT_AUTHENTICATED,
                     stored
                             ? "the key or session is unknown, revoked or expired; ask an administrator for a key, or sign in again"
                             : "the key is not one of this node's (./kontor keys, KONTOR_HTTP_KEYS or http.keys-file)"
-                                    + (withRoles == null ? "" : ", and no valid JSON Web Token with roles")
-                                    + (issuers.isEmpty() ? "" : ", and no valid token of http.issuers"));
+                                    + (withRoles == null ? "" : ", and no valid JSON Web Token with roles"));
         }
         return found;
     }

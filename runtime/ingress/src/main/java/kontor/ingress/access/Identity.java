@@ -40,7 +40,7 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
     }
 
     private @Nullable String address() {
-        return claims.isTrue(claims.has(VERIFIED) ? VERIFIED : DOMAIN_VERIFIED) ? text(EMAIL) : null;
+        return claims.hasVerifiedAddress() ? text(EMAIL) : null;
     }
 
     /** Returns the value of the name claim, if that is vouched for. */
@@ -93,13 +93,9 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
         return claim + ":" + text(claim);
     }
 
-    /** Returns the named claims for policies. People enter any address, so it counts only if it is vouched for. */
+    /** Returns the named claims for policies.  */
     Map<String, List<String>> claims(Collection<String> wanted) {
-        var vouched = claims.forPolicies(wanted);
-        if (address() == null && !(names.name().equals(EMAIL) && vouchedName() != null)) {
-            vouched.remove(EMAIL);
-        }
-        return vouched;
+        return claims.forPolicies(wanted, address() != null || (names.name().equals(EMAIL) && vouchedName() != null));
     }
 
     /** Returns what may keep the person from a role that an administrator has meant for them. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code realm_access.roles}.
  */
 record JwtClaims(Map<String, Object> values) {
+    private static final String EMAIL = "email";
     private static final int MAX_NAME_LENGTH = 255;
 
     /** Whether a text can name a caller in histories and logs. */
@@ -46,6 +47,11 @@ record JwtClaims(Map<String, Object> values) {
         return has(name + "_verified") && !isTrue(name + "_verified");
     }
 
+    /** Entra ID has no {@code email_verified}, but a claim that the owner of the address's domain vouches for it. */
+    boolean hasVerifiedAddress() {
+        return isTrue(has("email_verified") ? "email_verified" : "xms_edov");
+    }
+
     /** Returns a string or boolean claim as text; null for any other. */
     @Nullable
     String text(String name) {
@@ -73,6 +79,11 @@ record JwtClaims(Map<String, Object> values) {
 
     /** Returns the named claims for policies. Whole numbers become texts, and a claim that the issuer has not verified is left out. */
     Map<String, List<String>> forPolicies(Collection<String> names) {
+        return forPolicies(names, hasVerifiedAddress());
+    }
+
+    /** Like {@link #forPolicies(Collection)}. People enter any mail address, so that claim counts only if it is vouched for. */
+    Map<String, List<String>> forPolicies(Collection<String> names, boolean isAddressVouchedFor) {
         var claims = new TreeMap<String, List<String>>();
         for (var name : names) {
             var value = value(name);
@@ -80,7 +91,7 @@ record JwtClaims(Map<String, Object> values) {
                     .filter(one -> one instanceof String || one instanceof Long || one instanceof Integer)
                     .map(String::valueOf)
                     .toList();
-            if (!texts.isEmpty() && !isDisowned(name)) {
+            if (!texts.isEmpty() && !isDisowned(name) && (isAddressVouchedFor || !name.equals(EMAIL))) {
                 claims.put(name, texts);
             }
         }

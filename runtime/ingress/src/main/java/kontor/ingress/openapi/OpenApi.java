@@ -95,7 +95,8 @@ final class OpenApi {
             if (OpenApiSchemas.maySend(rights, verb)) {
                 var path = route.pattern().replace(VERB, verb.name());
                 var operation = operation("post", path, route, "").put("summary", "Sends " + verb.name());
-                paths.putObject(path).set("post", typed(operation, Schemas.ref(verb.name()), verb));
+                paths.putObject(path)
+                        .set("post", typed(operation, Schemas.ref(verb.name()), OpenApiSchemas.asSent(rights, verb)));
             }
         }
     }
@@ -145,8 +146,8 @@ final class OpenApi {
         }
         operation.set("responses", responses(doc, noun));
         if (doc.body() == AboutEntity.class) {
-            var verb = verbOf(route);
-            return typed(operation, verbs.about(OpenApiSchemas.asSent(rights, verb)), verb);
+            var verb = OpenApiSchemas.asSent(rights, verbOf(route));
+            return typed(operation, verbs.about(verb), verb);
         }
         return operation;
     }

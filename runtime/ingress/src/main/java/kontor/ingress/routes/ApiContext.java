@@ -11,6 +11,7 @@ import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.policy.RowScope;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
@@ -57,8 +58,12 @@ public record ApiContext(
 
     /** Returns the rows of a noun, as far as the caller may read them. */
     public VisibleRows rows(Call call, NounModel noun) {
+        return rows(call.rights().scope(noun));
+    }
+
+    VisibleRows rows(RowScope scope) {
         return new VisibleRows(
-                store, call.rights().scope(noun), model.personal().ofNoun(noun.name()));
+                store, scope, model.personal().ofNoun(scope.stored().name()));
     }
 
     /** Returns the stored state of an entity; {@link EntityState#NONE} if there has never been one. */

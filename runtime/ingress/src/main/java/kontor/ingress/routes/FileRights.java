@@ -2,6 +2,7 @@ package kontor.ingress.routes;
 
 import static kontor.kernel.access.Permission.Operation.READ;
 
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.ingress.access.Principal;
 import kontor.ingress.http.Call;
@@ -11,6 +12,8 @@ import kontor.kernel.file.FileIds;
 import kontor.kernel.file.ServedFiles;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.policy.RowScope;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -18,20 +21,32 @@ import kontor.sdk.spi.Code;
 public record FileRights(ApiContext context, Call call) {
     /** Refuses a file that does not exist, or that the caller may not read (KON-1650). */
     public void requireReadable(String id) {
-        if (call.rights().grants().hasRole() || Principal.ANONYMOUS.equals(call.principal())) {
-            requireVisible(id);
-            return;
-        }
-        var referrers = context.files().referrers(id);
-        if (!mayRead(id, referrers)) {
-            throw call.forbidden("read on a noun or verb that refers to the file");
-        }
+        require(id, call.rights().grants()::scope);
     }
 
-    // Under a policy, a foreign file is like a missing one.
-    private void requireVisible(String id) {
+    /**
+     * Like {@link #requireReadable}, but under a policy the file must be the caller's own: uploaded by it, or held in a field that it may
+     * write. Whoever stores a file can become its person, and have it erased.
+     */
+    private void requireOwn(String id) {
+        require(id, call.rights().grants()::writable);
+    }
+
+    /** Whether {@link #requireOwn} would pass for a file that exists. */
+    public boolean owns(String id) {
+        return mayUse(id, call.rights().grants()::writable);
+    }
+
+    private void require(String id, Function<NounModel, RowScope> scopes) {
+        if (!call.rights().grants().hasRole() && !Principal.ANONYMOUS.equals(call.principal())) {
+            if (!mayUse(id, scopes)) {
+                throw call.forbidden("read on a noun or verb that refers to the file");
+            }
+            return;
+        }
+        // Under a policy, a foreign file is like a missing one.
         try {
-            if (mayRead(id, context.files().referrers(id))) {
+            if (mayUse(id, scopes)) {
                 return;
             }
         } catch (KontorException e) {
@@ -39,17 +54,18 @@ public record FileRights(ApiContext context, Call call) {
                 throw e;
             }
         }
-        throw new KontorException(Code.NOT_FOUND, "there is no file '" + id + "'");
+        throw new KontorException(Code.NOT_FOUND, "there is no file '" + id + "' that this caller may use");
     }
 
-    private boolean mayRead(String id, ServedFiles.Referrers referrers) {
+    private boolean mayUse(String id, Function<NounModel, RowScope> scopes) {
+        var referrers = context.files().referrers(id);
         return call.rights().hasAll(READ)
                 || isPermitted(referrers)
                 || referrers.nouns().stream()
                         .flatMap(name -> Stream.ofNullable(context.model().noun(name)))
                         .distinct()
                         .filter(noun -> call.rights().grants().reads(noun.name()))
-                        .anyMatch(noun -> new HeldFiles(context.rows(call, noun)).include(id));
+                        .anyMatch(noun -> new HeldFiles(context.rows(scopes.apply(noun))).include(id));
     }
 
     private boolean isPermitted(ServedFiles.Referrers referrers) {
@@ -62,11 +78,11 @@ public record FileRights(ApiContext context, Call call) {
                 || Stream.concat(nouns, verbs).anyMatch(call.rights()::has);
     }
 
-    /** Returns a message from the caller. Refused (KON-1808) if it declares a file that the caller cannot read. */
+    /** Returns a message from the caller. Refused (KON-1808) if it declares a file that the caller may not use. */
     public Message admit(Message message, String pointer) {
         FileIds.declared(context.model(), message).forEach((at, id) -> {
             try {
-                requireReadable(id);
+                requireOwn(id);
                 context.files().expectReference(id);
             } catch (KontorException refusal) {
                 if (Code.statusOf(refusal.code()) >= 500) {

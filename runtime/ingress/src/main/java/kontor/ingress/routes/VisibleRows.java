@@ -51,9 +51,16 @@ public final class VisibleRows {
     }
 
     public Page<EntityRow> rows(Filter where, List<Sort<?>> sorts, int limit, @Nullable String cursor) {
+        return rows(where, List.of(), sorts, limit, cursor);
+    }
+
+    /** Returns a page of those rows that show all the {@code needed} fields. */
+    public Page<EntityRow> rows(
+            Filter where, List<String> needed, List<Sort<?>> sorts, int limit, @Nullable String cursor) {
         var page = Futures.await(store.rows(
                 stored.name(),
-                scope.restrict(where, sorts.stream().map(Sort::field)),
+                scope.restrict(
+                        where, Stream.concat(needed.stream(), sorts.stream().map(Sort::field))),
                 withSafeCursors(sorts),
                 limit,
                 cursor));

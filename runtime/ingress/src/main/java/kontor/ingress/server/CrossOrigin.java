@@ -33,7 +33,8 @@ final class CrossOrigin {
 
     /** Whether the call is to a route that pages reach only because of the policies. */
     boolean isUnderPolicies(Call call) {
-        return UNDER_POLICIES.contains(call.path().getFirst()) && hasPolicies.getAsBoolean();
+        return (UNDER_POLICIES.contains(call.path().getFirst()) || call.path().equals(List.of("auth", "me")))
+                && hasPolicies.getAsBoolean();
     }
 
     private boolean isShared(Call call) {

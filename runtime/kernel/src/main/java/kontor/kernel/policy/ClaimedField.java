@@ -3,10 +3,12 @@ package kontor.kernel.policy;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 
 /**
@@ -48,6 +50,30 @@ record ClaimedField(String path, Shape shape, String claim) {
         return values.size() == 1
                 ? new Filter.Compare(path, Operator.EQ, values.getFirst())
                 : new Filter.Compare(path, Operator.IN, Json.list().addAll(values));
+    }
+
+    /** Returns the given value, or the claim's only one in place of JSON null. Refuses a value that is not the claim's. */
+    JsonNode chosen(JsonNode given, Map<String, List<String>> claims, String pointer) {
+        var values = values(claims);
+        if (values.isEmpty()) {
+            throw Refusal.at(
+                    Code.DENIED_BY_POLICY,
+                    pointer,
+                    "'" + path + "' is set from the claim '" + claim
+                            + "', which this caller lacks; ask an administrator for it");
+        }
+        if (given.isNull() && values.size() > 1) {
+            throw Refusal.at(
+                    Code.BODY_MISFIT, pointer, "missing; expected one of the values of the claim '" + claim + "'");
+        }
+        if (!given.isNull() && !values.contains(given)) {
+            throw Refusal.at(
+                    Code.DENIED_BY_POLICY,
+                    pointer,
+                    "'" + path + "' must be a value of the caller's claim '" + claim + "'"
+                            + (values.size() == 1 ? "; leave it out" : ""));
+        }
+        return given.isNull() ? values.getFirst() : given;
     }
 
     /** Returns the JSON pointer of the field. */

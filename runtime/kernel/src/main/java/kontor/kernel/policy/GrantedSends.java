@@ -2,6 +2,7 @@ package kontor.kernel.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Objects;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Admission;
@@ -15,7 +16,6 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
-import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.run.Refusals;
@@ -79,7 +79,7 @@ public final class GrantedSends {
         }
         grant.about()
                 .forEach((component, noun) -> requireAbout(grant, component, noun, message.data(), inbound.pointer()));
-        refuseForeignSubject(verb, message, inbound.pointer());
+        refuseForeignSubject(grant, message, inbound.pointer());
         named.requireReferences(grant, verb.shape(), message.data(), Json.object(), inbound.pointer());
         return message;
     }
@@ -88,34 +88,11 @@ public final class GrantedSends {
         var data = Translation.members(grant.verb().shape(), given);
         var fixed = new FixedValues(grant.verb().shape());
         for (var field : grant.claimed()) {
-            fixed.fix(field.path(), chosen(field, Matching.at(data, field.path()), pointer + field.pointer()));
+            fixed.fix(
+                    field.path(),
+                    field.chosen(Matching.at(data, field.path()), grants.claims(), pointer + field.pointer()));
         }
         return fixed.appliedTo(data);
-    }
-
-    private JsonNode chosen(ClaimedField field, JsonNode given, String pointer) {
-        var values = field.values(grants.claims());
-        if (values.isEmpty()) {
-            throw Refusal.at(
-                    Code.DENIED_BY_POLICY,
-                    pointer,
-                    "'" + field.path() + "' is set from the claim '" + field.claim()
-                            + "', which this caller lacks; ask an administrator for it");
-        }
-        if (given.isNull() && values.size() > 1) {
-            throw Refusal.at(
-                    Code.BODY_MISFIT,
-                    pointer,
-                    "missing; expected one of the values of the claim '" + field.claim() + "'");
-        }
-        if (!given.isNull() && !values.contains(given)) {
-            throw Refusal.at(
-                    Code.DENIED_BY_POLICY,
-                    pointer,
-                    "'" + field.path() + "' must be a value of the caller's claim '" + field.claim() + "'"
-                            + (values.size() == 1 ? "; leave it out" : ""));
-        }
-        return given.isNull() ? values.getFirst() : given;
     }
 
     // Only the role's own grants count: a row that anyone may read is not therefore the role's to act on.
@@ -133,14 +110,16 @@ public final class GrantedSends {
     }
 
     // Without about(...) the subject may be a new id, but a forgotten about(...) must not open the rows of others.
-    private void refuseForeignSubject(VerbModel verb, Message message, String pointer) {
+    private void refuseForeignSubject(Grant.Sends grant, Message message, String pointer) {
+        var verb = grant.verb();
         var noun = model.noun(verb.name().split("\\.", 2)[0]);
         if (noun == null || !verb.isAboutEntityOf(noun.name()) || !grants.reads(noun.name())) {
             return;
         }
         var entity = Futures.await(store.entity(noun.name(), message.subject())).orElse(EntityState.NONE);
-        if (entity.exists()
-                && !grants.scope(noun).show(message.subject(), entity).exists()) {
+        var hasOwnRows = grants.rows(noun.name()).anyMatch(rows -> Objects.equals(rows.role(), grant.role()));
+        var scope = hasOwnRows ? grants.scopeOf(grant.role(), noun) : grants.scope(noun);
+        if (entity.state() != null && scope.show(message.subject(), entity).state() == null) {
             throw NamedRows.missing(noun, message.subject(), pointer + "/" + verb.subject());
         }
     }

@@ -15,6 +15,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.run.Refusals;
 import kontor.kernel.where.Filters;
@@ -29,8 +30,13 @@ import kontor.sdk.words.Change;
  */
 public final class GrantedWrites {
     /** These refusals are about the caller's own row and values, or about an id that it has given. */
-    private static final Set<String> HARMLESS =
-            Code.ids(Code.VALUE_MISFIT, Code.OTHER_VERSION, Code.ENTITY_EXISTS, Code.INVOICE_PROTECTED);
+    private static final Set<String> HARMLESS = Code.ids(
+            Code.VALUE_MISFIT,
+            Code.OTHER_VERSION,
+            Code.ENTITY_EXISTS,
+            Code.INVOICE_PROTECTED,
+            Code.FILE_OF_OTHER_PERSON,
+            Code.WRITE_OF_FORGOTTEN);
 
     private static final Set<String> OUTSIDE = Code.ids(Code.CONDITION_NOT_MET, Code.NO_ENTITY, Code.ENTITY_DELETED);
 
@@ -63,15 +69,24 @@ public final class GrantedWrites {
             var state = (ObjectNode) write.data().get("entity");
             if (Matching.test(part.rows(), noun, id, new EntityState(1, asked.now(), asked.now(), false, state, ""))) {
                 named.requireReferences(part.grant(), noun.shape(), state, Json.object(), "");
-                // A precondition on a creation could only reveal the version of a foreign row.
-                return asked.ifMatch() == null ? write : refuseIfMatch();
+                refuseUnlessNew(asked);
+                return write;
             }
         }
         throw misfit != null ? misfit : outside();
     }
 
-    private static Message refuseIfMatch() {
-        throw new KontorException(Code.OTHER_VERSION, "a new entity has no version; leave If-Match out");
+    private void refuseUnlessNew(HttpWrite.Asked asked) {
+        // A precondition on a creation could only reveal the version of a foreign row.
+        if (asked.ifMatch() != null) {
+            throw new KontorException(Code.OTHER_VERSION, "a new entity has no version; leave If-Match out");
+        }
+        // The id of a deleted row stays with its owner, who keeps its history and may have references to it.
+        var entity = Futures.await(store.entity(noun.name(), id)).orElse(EntityState.NONE);
+        if (entity.deleted() && grants.writable(noun).show(id, entity).state() == null) {
+            throw new KontorException(
+                    Code.ENTITY_EXISTS, "the id '" + id + "' of " + noun.name() + " is taken; use another one");
+        }
     }
 
     private JsonNode completed(Grant.Rows grant, JsonNode body) {
@@ -81,9 +96,9 @@ public final class GrantedWrites {
         var state = Translation.members(noun.shape(), given);
         var fixed = new FixedValues(noun.shape());
         for (var field : grant.claimed()) {
-            var values = field.values(grants.claims());
-            if (values.size() == 1 && Matching.at(state, field.path()).isNull()) {
-                fixed.fix(field.path(), field.isList() ? Json.list().addAll(values) : values.getFirst());
+            if (!field.path().equals("id") && Matching.at(state, field.path()).isNull()) {
+                var value = field.chosen(Json.of(null), grants.claims(), field.pointer());
+                fixed.fix(field.path(), field.isList() ? Json.list().add(value) : value);
             }
         }
         return fixed.appliedTo(state);

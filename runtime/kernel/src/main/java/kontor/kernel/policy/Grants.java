@@ -100,6 +100,11 @@ public final class Grants {
         return readsWhole.test(noun.name()) ? RowScope.whole(noun) : new RowScope(noun, parts(rows(noun.name())));
     }
 
+    /** Returns the rows and fields of a noun that the caller may write under these grants. */
+    public RowScope writable(NounModel noun) {
+        return new RowScope(noun, parts(rows(noun.name()).filter(Grant.Rows::writes)));
+    }
+
     /** Returns what one role may read of a noun, or what anyone may for null. */
     RowScope scopeOf(@Nullable String role, NounModel noun) {
         return new RowScope(noun, parts(rows(noun.name()).filter(grant -> Objects.equals(grant.role(), role))));
@@ -109,7 +114,7 @@ public final class Grants {
         return some.map(grant -> new RowScope.Part(grant, grant.filter(claims))).toList();
     }
 
-    /** Returns a verb as the caller has to send it: a component that is set from a claim may be left out. */
+    /** Returns a verb as the caller has to send it: a component that is set from a claim may be left out. Its answer has no hidden fields. */
     public VerbModel asSent(VerbModel verb) {
         var fields = verb.shape().fields().stream()
                 .map(field -> sendable(verb.name())
@@ -119,6 +124,30 @@ public final class Grants {
                         : field)
                 .toList();
         var shape = new Shape.Struct(verb.shape().type(), fields, verb.shape().open());
-        return new VerbModel(verb.name(), verb.kind(), shape, verb.subject(), verb.reply(), verb.external());
+        return new VerbModel(
+                verb.name(),
+                verb.kind(),
+                shape,
+                verb.subject(),
+                verb.reply() == null ? null : (Shape.Struct) shown(verb.reply()),
+                verb.external());
+    }
+
+    private Shape shown(Shape shape) {
+        return switch (shape) {
+            case Shape.Struct record -> {
+                var visible = rows().map(Grant.Rows::noun)
+                        .filter(noun -> noun.shape().type() == record.type())
+                        .findFirst()
+                        .map(noun -> scope(noun).noun().shape())
+                        .orElse(record);
+                var fields =
+                        visible.fields().stream().map(field -> field.with(shown(field.shape()), field.evolution()));
+                yield new Shape.Struct(record.type(), fields.toList(), record.open());
+            }
+            case Shape.ListOf(var element) -> new Shape.ListOf(shown(element));
+            case Shape.MapOf(var element) -> new Shape.MapOf(shown(element));
+            default -> shape;
+        };
     }
 }

@@ -3,6 +3,7 @@ package kontor.kernel.policy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
@@ -17,7 +18,8 @@ import kontor.kernel.where.Filters;
  * @param fields the dotted names of the fields that it reads, writes or sends
  */
 public record Opening(String role, String action, List<String> fields) {
-    static Opening of(Grant grant) {
+    /** {@code isFiltered} says whether the role's own grants decide what it sees of a record in an answer. */
+    static Opening of(Grant grant, Predicate<Shape.Struct> isFiltered) {
         var role = Objects.requireNonNullElse(grant.role(), "anyone");
         var action = new StringBuilder();
         return switch (grant) {
@@ -35,7 +37,9 @@ public record Opening(String role, String action, List<String> fields) {
                 yield new Opening(
                         role,
                         action.toString(),
-                        paths(rows.noun().shape(), "").filter(rows::covers).toList());
+                        paths(rows.noun().shape(), "", _ -> false)
+                                .filter(rows::covers)
+                                .toList());
             }
             case Grant.Sends sends -> {
                 action.append("sends ").append(sends.verb().name());
@@ -43,19 +47,22 @@ public record Opening(String role, String action, List<String> fields) {
                         .forEach(field -> action.append(" fixing " + field.path() + " to the claim " + field.claim()));
                 sends.about()
                         .forEach((component, noun) -> action.append(" about the " + noun.name() + " in " + component));
-                var reply = Stream.ofNullable(sends.verb().reply()).flatMap(shape -> paths(shape, "answer."));
+                var reply = Stream.ofNullable(sends.verb().reply())
+                        .filter(isFiltered.negate())
+                        .flatMap(shape -> paths(shape, "answer.", isFiltered));
                 yield new Opening(
                         role,
                         action.toString(),
-                        Stream.concat(paths(sends.verb().shape(), ""), reply).toList());
+                        Stream.concat(paths(sends.verb().shape(), "", _ -> false), reply)
+                                .toList());
             }
         };
     }
 
-    private static Stream<String> paths(Shape.Struct record, String above) {
+    private static Stream<String> paths(Shape.Struct record, String above, Predicate<Shape.Struct> isOpaque) {
         return record.fields().stream()
-                .flatMap(field -> innermost(field.shape()) instanceof Shape.Struct nested
-                        ? paths(nested, above + field.name() + ".")
+                .flatMap(field -> innermost(field.shape()) instanceof Shape.Struct nested && !isOpaque.test(nested)
+                        ? paths(nested, above + field.name() + ".", isOpaque)
                         : Stream.of(above + field.name()));
     }
 

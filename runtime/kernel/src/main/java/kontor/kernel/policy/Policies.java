@@ -89,7 +89,14 @@ public final class Policies {
 
     /** Returns each grant in words. */
     public List<Opening> openings() {
-        return grants.stream().map(Opening::of).distinct().toList();
+        return grants.stream()
+                .map(grant -> Opening.of(grant, record -> sees(grant.role(), model.noun(record.type()))))
+                .distinct()
+                .toList();
+    }
+
+    private boolean sees(@Nullable String role, @Nullable NounModel noun) {
+        return noun != null && (reads(role, noun) || reads(null, noun));
     }
 
     /** Returns warnings (KON-1136) about policies that are safe, but slow or without their intended effect. */
@@ -102,7 +109,9 @@ public final class Policies {
     }
 
     private Stream<String> missingIndex(Grant grant) {
+        // An author cannot add an index to a built-in noun.
         if (!(grant instanceof Grant.Rows rows)
+                || rows.noun().shape().isBuiltIn()
                 || rows.claimed().isEmpty()
                 || rows.claimed().stream().anyMatch(field -> isIndexed(rows.noun(), field))) {
             return Stream.empty();
@@ -139,7 +148,7 @@ public final class Policies {
                 .filter(reference ->
                         grant.claimed().stream().noneMatch(field -> field.path().equals(reference.getKey())))
                 .flatMap(reference -> Stream.ofNullable(model.noun(reference.getValue()))
-                        .filter(noun -> !reads(grant.role(), noun) && !reads(null, noun))
+                        .filter(noun -> !sees(grant.role(), noun))
                         .map(noun -> "lets callers set '" + reference.getKey() + "', which refers to a " + noun.name()
                                 + ", but its role reads none, so every id is refused; add reads($." + noun.name()
                                 + ")"));

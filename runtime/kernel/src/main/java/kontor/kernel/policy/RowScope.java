@@ -30,7 +30,12 @@ public final class RowScope {
     private final @Nullable List<Part> parts;
 
     /** A grant, with the condition that it has for this caller. */
-    record Part(Grant.Rows grant, Filter rows) {}
+    record Part(Grant.Rows grant, Filter rows) {
+        /** Whether its rows belong to the caller. Only those stay visible after their deletion, which is how a public row is withdrawn. */
+        boolean isOwn() {
+            return grant.writes() || !grant.claimed().isEmpty();
+        }
+    }
 
     RowScope(NounModel noun, @Nullable List<Part> parts) {
         this.stored = noun;
@@ -117,7 +122,9 @@ public final class RowScope {
             return entity;
         }
         var matching = parts.stream()
-                .filter(part -> state != null && Matching.test(part.rows, stored, id, entity))
+                .filter(part -> state != null
+                        && (!entity.deleted() || part.isOwn())
+                        && Matching.test(part.rows, stored, id, entity))
                 .toList();
         if (state == null || matching.isEmpty()) {
             return EntityState.NONE;

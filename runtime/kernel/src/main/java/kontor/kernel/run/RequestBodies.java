@@ -3,7 +3,6 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Problem;
@@ -24,7 +23,10 @@ final class RequestBodies {
     static <T> T as(JsonNode body, Class<T> type) {
         var fit = Fit.whole(body, Shapes.of(type), "");
         if (!fit.fits()) {
-            throw answer(fit.problems());
+            throw answer(
+                    body.isObject() || !type.isRecord()
+                            ? fit.problems()
+                            : List.of(new Problem("", "expected a JSON object")));
         }
         try {
             return Values.of(fit.value(), type);
@@ -37,11 +39,15 @@ final class RequestBodies {
 
     private static EarlyAnswer answer(List<Problem> problems) {
         var code = Code.MALFORMED_REQUEST;
+        var first = problems.getFirst();
         var problem = Json.object()
                 .put("type", "urn:kontor:error:" + code.id())
                 .put("title", "Malformed request")
                 .put("status", STATUS)
-                .put("detail", Refusal.misfit(code, "the body", problems).getMessage())
+                .put(
+                        "detail",
+                        "the body does not fit: " + first.detail()
+                                + (first.pointer().isEmpty() ? "" : " (" + first.pointer() + ")"))
                 .put("code", code.id())
                 .set("errors", Json.of(problems));
         return new EarlyAnswer(new API.Response(STATUS, Map.of("Content-Type", "application/problem+json"), problem));

@@ -99,7 +99,8 @@ class PoliciesTest {
         assertThat(staff.get("/db/Show").each("id")).contains(own, announced).doesNotContain(secret);
         assertThat(staff.get("/db/Show" + where("{'margin':4711}")).each("id")).containsExactly(own);
         assertThat(staff.get("/db/Show?sort=-margin").each("id")).containsExactly(own);
-        assertThat(staff.get("/sums/Show?sum=margin").at("/totals/0/sum")).isEqualTo("4711");
+        assertThat(staff.get("/sums/Show?sum=margin").json().at("/totals/0"))
+                .hasToString("{\"key\":null,\"currency\":null,\"count\":1,\"sum\":4711}");
     }
 
     @Test
@@ -124,6 +125,7 @@ class PoliciesTest {
                         visitor.get("/layouts/Show").text(),
                         visitor.post("/verbs/Show.like", "{'id':'" + show + "'}")
                                 .text(),
+                        buyer.post("/verbs/Show.sum", "{'id':'" + show + "'}").text(),
                         buyer.get("/db").text(),
                         buyer.get("/openapi.json").text(),
                         buyer.mcp("tools/list", "{}").toString()))
@@ -333,6 +335,54 @@ class PoliciesTest {
         assertThat(site.anyone().get("/files/" + poster).status()).isEqualTo(404);
     }
 
+    @Test
+    void aCallerWhoMayOnlyReadAFileCanNeitherStoreItNorKeepALinkToIt() {
+        var poster = staff.post("/files?name=poster.txt", "poster").at("/id");
+        patch(staff, "Show/" + site.show(jazz, true), "{'poster':'%s'}".formatted(poster));
+        var id = fresh("eve");
+        site.create("Buyer", "{'id':'%s','credit':0}".formatted(id));
+        var eve = site.buyer(id);
+
+        assertThat(outcome(patch(eve, "Buyer/" + id, "{'photo':'%s'}".formatted(poster))))
+                .endsWith("KON-1808");
+        assertThat(patch(
+                                eve,
+                                "Buyer/" + id,
+                                "{'photo':'%s'}"
+                                        .formatted(eve.post("/files?name=me.txt", "me")
+                                                .at("/id")))
+                        .status())
+                .isEqualTo(200);
+        assertThat(eve.post("/files/" + poster + "/links", "").status()).isEqualTo(201);
+        assertThat(outcome(eve.post("/files/" + poster + "/links?seconds=86400", "")))
+                .isEqualTo("403 KON-1656");
+        var colleague = site.staff(jazz);
+        assertThat(colleague
+                        .post("/files/" + poster + "/links?seconds=86400", "")
+                        .status())
+                .isEqualTo(201);
+        assertThat(patch(colleague, "Show/" + site.show(jazz, false), "{'poster':'%s'}".formatted(poster))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aDeletedRowIsGoneForThePublicAndItsIdStaysWithItsOwner() {
+        var show = site.show(jazz, true);
+        var again = "{'id':'%s','title':'Again','published':false,'left':1}".formatted(show);
+        staff.send("DELETE", "/db/Show/" + show, "");
+
+        for (var rest : List.of("", "/history", "?version=1")) {
+            assertThat(site.anyone().get("/db/Show/" + show + rest).status())
+                    .as(rest)
+                    .isEqualTo(404);
+        }
+        assertThat(outcome(site.staff(rock).post("/db/Show", again))).isEqualTo("409 KON-2409");
+        assertThat(staff.get("/db/Show/" + show + "/history").each("event"))
+                .containsExactly("Show.created", "Show.deleted");
+        assertThat(staff.post("/db/Show", again).status()).isEqualTo(201);
+    }
+
     // --- sending
 
     @Test
@@ -372,6 +422,9 @@ class PoliciesTest {
         var ada = site.buyer("ada");
 
         assertThat(outcome(staff.post("/db/Show/" + announced + "/cancel", "{}")))
+                .isEqualTo("404 KON-2404");
+        assertThat(outcome(staff.post("/db/Show/" + announced + "/sum", "{}")))
+                .as("its policy has no about")
                 .isEqualTo("404 KON-2404");
         assertThat(outcome(hold(ada, fresh("o"), site.show(rock, false), ""))).isEqualTo("404 KON-2404");
         assertThat(outcome(ada.post("/verbs/Booking.drop", "{'id':'" + order + "'}")))
@@ -484,6 +537,18 @@ class PoliciesTest {
     }
 
     @Test
+    void aTokensAddressCountsOnlyIfItsIssuerHasVerifiedIt() {
+        var unverified = root.with(provider.jwt("eve", Map.of("email", "ada@example.com")));
+        var verified = root.with(provider.jwt("ada", Map.of("email", "ada@example.com", "email_verified", true)));
+
+        assertThat(unverified.get("/auth/me").json().path("claims").has("email"))
+                .isFalse();
+        assertThat(verified.get("/auth/me").at("/claims/email/0")).isEqualTo("ada@example.com");
+        assertThat(root.with(verified.key() + "x").get("/db/Show").at("/detail"))
+                .endsWith("sign in again");
+    }
+
+    @Test
     void aPersonWhoSignsInHasTheClaimsThatTheProviderVouchesFor() {
         provider.user("kim", Map.of("groups", List.of("office"), "org", jazz, "shoe", "44"));
         var show = site.show(jazz, false);
@@ -515,7 +580,7 @@ class PoliciesTest {
 
     @Test
     void anAllowedOriginMayCallTheRoutesThatObeyPoliciesAndNoOthers() {
-        for (var path : List.of("/db/Show/s", "/verbs/Booking.hold", "/events", "/sums/Show")) {
+        for (var path : List.of("/db/Show/s", "/verbs/Booking.hold", "/events", "/sums/Show", "/auth/me")) {
             assertThat(preflight(path, SHOP).headers().firstValue("Access-Control-Allow-Origin"))
                     .as(path)
                     .contains(SHOP);

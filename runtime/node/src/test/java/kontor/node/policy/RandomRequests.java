@@ -80,7 +80,10 @@ final class RandomRequests {
     List<Request> ofTools(JsonNode tools) {
         var calls = tools.valueStream().map(tool -> {
             var name = tool.path("name").asText();
-            var arguments = value(tool.path("inputSchema"), "", name.endsWith("hold") || name.endsWith("drop"));
+            var arguments = value(
+                    tool.path("inputSchema"),
+                    "",
+                    name.endsWith("hold") || name.endsWith("drop") || name.endsWith("sum"));
             return mcp(name, "tools/call", Json.object().put("name", name).set("arguments", arguments));
         });
         return Stream.concat(calls, Stream.of(mcp("tools/list", "tools/list", Json.object())))
@@ -98,7 +101,7 @@ final class RandomRequests {
 
     private Request request(String method, String pattern, JsonNode operation) {
         // A creation, and a verb whose subject may be new, reveal by design that an id is taken.
-        var creates = method.equals("POST") && pattern.matches("/db/\\w+(/id)?(/\\{id})?|.*(hold|drop)|/events");
+        var creates = method.equals("POST") && pattern.matches("/db/\\w+(/id)?(/\\{id})?|.*(hold|drop|sum)|/events");
         var path = pattern.replaceAll("\\{\\w+}", pattern.startsWith("/files") ? FOREIGN_FILE : id(creates));
         var query = new ArrayList<String>();
         var headers = new ArrayList<>(List.of("Prefer", "wait=30"));
@@ -146,7 +149,7 @@ final class RandomRequests {
             case "cursor" -> Json.of(random.nextBoolean() ? "1" : (1 + random.nextInt(2)) + "." + id(false));
             case "at" -> Json.of("2999-01-01T00:00:00Z");
             case "slug", "_id" -> Json.of("new" + drawn++);
-            case "poster", "contract" -> Json.of(random.nextInt(4) == 0 ? FOREIGN_FILE : null);
+            case "poster", "contract", "photo" -> Json.of(random.nextInt(4) == 0 ? FOREIGN_FILE : null);
             case "organiser" -> Json.of(one(List.of("jazz", "jazz", "jazz", "rock")));
             case "buyer" -> Json.of(one(List.of("a0", "a0", "a0", "b0")));
             default -> bySchema(schema, creates);

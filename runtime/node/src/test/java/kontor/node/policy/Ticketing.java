@@ -22,7 +22,8 @@ public final class Ticketing implements AutoCloseable {
             .type("tickets.Organiser", "@Noun public record Organiser(String id, @Personal @Nullable String name) {}")
             .type(
                     "tickets.Buyer",
-                    "@Noun public record Buyer(String id, @Personal @Nullable String email, @Nullable String nick, long credit) {}")
+                    "@Noun public record Buyer(String id, @Personal @Nullable String email, @Nullable String nick, long credit,"
+                            + " @Personal @Nullable StoredFile photo) {}")
             .type(
                     "tickets.Venue",
                     "@Noun public record Venue(String id, @Indexed String organiser, @Searchable String name, @Nullable List<String> guests) {}")
@@ -37,6 +38,8 @@ public final class Ticketing implements AutoCloseable {
                             @Nullable StoredFile contract) {
                         @Verb(reply = Show.class) public record Cancel(String id) {}
                         @Verb(reply = Show.class) public record Like(String id) {}
+                        @Verb(reply = Summary.class) public record Sum(String id) {}
+                        public record Summary(List<Show> shows) {}
                     }
                     """)
             .type("tickets.Booking", """
@@ -52,10 +55,11 @@ public final class Ticketing implements AutoCloseable {
                         final Policy buyers = Policy.forRole("buyer")
                                 .reads($.Booking).whose($.Booking.buyer, "sub")
                                 .reads($.Buyer).whose($.Buyer.id, "sub")
-                                .writes($.Buyer).whose($.Buyer.id, "sub").only($.Buyer.nick, $.Buyer.email)
+                                .writes($.Buyer).whose($.Buyer.id, "sub").only($.Buyer.nick, $.Buyer.email, $.Buyer.photo)
                                 .reads($.Venue).whose($.Venue.guests, "sub").only($.Venue.guests)
                                 .sends($.Booking.hold).fixing("buyer", "sub")
-                                .sends($.Booking.drop);
+                                .sends($.Booking.drop)
+                                .sends($.Show.sum);
 
                         final Policy staff = Policy.forRole("staff")
                                 .reads($.Booking).whose($.Booking.organiser, "org")
@@ -64,7 +68,8 @@ public final class Ticketing implements AutoCloseable {
                                 .writes($.Scan).whose($.Scan.organiser, "org")
                                 .reads($.Task).whose($.Task.assignee, "email")
                                 .sends($.Task.complete).about($.Task)
-                                .sends($.Show.cancel).about($.Show);
+                                .sends($.Show.cancel).about($.Show)
+                                .sends($.Show.sum);
 
                         final Policy visitors = Policy.forAnyone()
                                 .reads($.Show, where($.Show.published.is(true))).only($.Show.title, $.Show.left, $.Show.poster)
@@ -83,6 +88,8 @@ public final class Ticketing implements AutoCloseable {
                         final Rule cancel = on($.Show.cancel, wish -> db.update($.Show, wish.id(), $.Show.published.to(false)));
 
                         final Rule like = on($.Show.like, wish -> db.get($.Show, wish.id()));
+
+                        final Rule sum = on($.Show.sum, wish -> new Show.Summary(db.find($.Show, wish.id()).stream().toList()));
                         // More members.
                     }
                     """);

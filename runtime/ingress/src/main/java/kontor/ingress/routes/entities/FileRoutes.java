@@ -20,6 +20,8 @@ import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.file.NewFile;
 import kontor.kernel.message.Ids;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 
 /** {@code /files}: uploads, downloads and signed links. */
 public final class FileRoutes {
@@ -85,7 +87,15 @@ public final class FileRoutes {
         var seconds = call.query().number("seconds", 1);
         var validity = seconds == null ? USUAL_VALIDITY : Duration.ofSeconds(seconds);
         FileStore.checkValidity(validity);
-        return Reply.json(201, new Link(context.files().link(readable(call), validity)));
+        var id = readable(call);
+        // A link cannot be revoked, and would outlast the policy that shows the file.
+        if (validity.compareTo(USUAL_VALIDITY) > 0 && !new FileRights(context, call).owns(id)) {
+            throw new KontorException(
+                    Code.DENIED_BY_POLICY,
+                    "a link to a file that the caller may only read under a policy lasts at most "
+                            + USUAL_VALIDITY.toSeconds() + " seconds, not " + seconds);
+        }
+        return Reply.json(201, new Link(context.files().link(id, validity)));
     }
 
     private Reply signed(Call call) {
