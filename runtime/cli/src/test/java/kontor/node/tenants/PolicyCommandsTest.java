@@ -111,7 +111,7 @@ class PolicyCommandsTest {
     }
 
     @Test
-    void aKeyKeepsItsRowsThroughARestartAndARename(@TempDir Path other) throws IOException {
+    void aKeyKeepsItsRowsThroughARestartAndARenameToTheNounPolicy(@TempDir Path other) throws IOException {
         String key;
         try (var first = new Ticketing(other, Ticketing.SOURCES, "")) {
             key = first.staff("jazz").key();
@@ -124,12 +124,13 @@ class PolicyCommandsTest {
                         "Scan(String id, @Indexed String organiser",
                         "Scan(String id, @Was(\"organiser\") @Indexed String host")
                 .edit("$.Scan.organiser", "$.Scan.host")
-                .edit("Scan", "Entry")
-                .edit("public record Entry", "@Was(\"Scan\") public record Entry");
+                .edit("Policy", "kontor.sdk.Policy")
+                .edit("Scan", "Policy")
+                .edit("public record Policy", "@Was(\"Scan\") public record Policy");
         try (var second = new Ticketing(other, renamed, "")) {
             var staff = second.root().with(key);
 
-            assertThat(staff.get("/db/Entry").each("id")).containsExactly("jazz");
+            assertThat(staff.get("/db/Policy").each("id")).containsExactly("jazz");
             assertThat(staff.get("/db/Scan" + where("{'organiser':'rock'}"))
                             .json()
                             .path("items"))

@@ -152,8 +152,7 @@ public final class Authenticator {
     }
 
     // The prefixes keep a token from passing for a key in histories, and from sharing its idempotency keys. Customers
-    // come first, so that
-    // their tokens get no roles even if http.jwt would accept them too.
+    // come first, so that their tokens get no roles even if http.jwt would accept them too.
     private @Nullable Principal tokenHolder(String text) {
         var served = release;
         if (served == null) {

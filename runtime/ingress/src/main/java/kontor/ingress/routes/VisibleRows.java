@@ -70,8 +70,7 @@ public final class VisibleRows {
     }
 
     // The cursor of a condition on a personal field may name a row that did not match. That of a sort by such a field
-    // names the last
-    // match, and after the id the field does not change the order.
+    // names the last match, and after the id the field does not change the order.
     private List<Sort<?>> withSafeCursors(List<Sort<?>> sorts) {
         var field = personal == null
                 ? null

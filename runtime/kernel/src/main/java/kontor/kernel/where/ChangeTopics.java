@@ -67,7 +67,7 @@ public final class ChangeTopics {
 
     private record Selection(Breadth breadth, Set<Integer> topics) {
         static final Comparator<Selection> NARROWEST_FIRST =
-                Comparator.comparing(Selection::breadth).thenComparing(one -> one.topics.size());
+                Comparator.comparing(Selection::breadth).thenComparingInt(one -> one.topics.size());
     }
 
     private static Selection selection(NounModel noun, Filter where) {

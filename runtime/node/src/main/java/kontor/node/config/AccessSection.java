@@ -71,7 +71,7 @@ final class AccessSection {
                 .map(Permission.Operation::word)
                 .flatMap(word -> texts(role, word).stream().map(target -> Permission.parse(word + ":" + target)))
                 .toList();
-        var ofPolicy = role.containsKey("policy") && role.toConfig().getBoolean("policy");
+        var ofPolicy = isSet(role, "policy");
         if (ofPolicy && !permissions.isEmpty()) {
             throw invalid(
                     "the role has policy = true, and also permissions, which would cover all rows; give them to another role");
@@ -81,6 +81,14 @@ final class AccessSection {
                     "the role allows nothing; give it read, write, operate or administer, as in read = [Account], or set policy = true if a policy declares it");
         }
         return new Role(name, permissions, texts(role, "groups"), texts(role, "people"));
+    }
+
+    private static boolean isSet(ConfigObject role, String key) {
+        var value = role.get(key);
+        if (value != null && value.valueType() != ConfigValueType.BOOLEAN) {
+            throw invalid(key + " is " + value.unwrapped() + "; expected true or false");
+        }
+        return value != null && Boolean.TRUE.equals(value.unwrapped());
     }
 
     private static List<String> texts(ConfigObject role, String key) {

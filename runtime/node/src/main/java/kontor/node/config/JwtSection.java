@@ -2,6 +2,7 @@ package kontor.node.config;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -12,34 +13,55 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the settings of an issuer of JWTs: {@code http.jwt}, or an entry of {@code http.issuers}. */
-final class JwtSection {
-    private final ConfigSource source;
-
-    /** The section's name in errors. */
-    private final String name;
-
-    /** What comes before each key in the source. */
-    private final String prefix;
-
-    private JwtSection(ConfigSource source, String name, String prefix) {
-        this.source = source;
-        this.name = name;
-        this.prefix = prefix;
-    }
+/**
+ * The settings of an issuer of JWTs as they are written: in {@code http.jwt}, or in an entry of {@code http.issuers}.
+ *
+ * @param name the section's name in errors
+ */
+record JwtSection(
+        String name,
+        String issuer,
+        String audience,
+        String keysFile,
+        @Nullable String url,
+        @Nullable String secret,
+        List<String> algorithms,
+        String accountClaim,
+        Duration clockSkew) {
+    private static final String OWN = "http.jwt";
 
     static @Nullable JwtSettings read(ConfigSource source) {
-        return new JwtSection(source, "http.jwt", "http.jwt.").settings();
+        return new JwtSection(
+                        OWN,
+                        source.text("http.jwt.issuer"),
+                        source.text("http.jwt.audience"),
+                        source.text("http.jwt.keys-file"),
+                        source.textOrNull("http.jwt.url"),
+                        source.secretLines("http.jwt.secret-file"),
+                        source.list("http.jwt.algorithms"),
+                        source.text("http.jwt.account-claim"),
+                        source.duration("http.jwt.clock-skew"))
+                .settings();
     }
 
     /** Reads the issuers of customers' tokens. Refused with KON-1203 if one is incomplete or unsafe. */
     static List<AccessSettings.Issuer> issuers(ConfigSource source) {
-        return source.entries("http.issuers").stream().map(JwtSection::issuer).toList();
+        return source.entries("http.issuers").stream().map(JwtSection::ofEntry).toList();
     }
 
-    private static AccessSettings.Issuer issuer(ConfigSource entry) {
+    private static AccessSettings.Issuer ofEntry(ConfigSource entry) {
         var name = "http.issuers." + entry.name();
-        var settings = new JwtSection(entry, name, "").settings();
+        var settings = new JwtSection(
+                        name,
+                        entry.text("issuer"),
+                        entry.text("audience"),
+                        entry.text("keys-file"),
+                        entry.textOrNull("url"),
+                        entry.secretLines("secret-file"),
+                        entry.list("algorithms"),
+                        entry.text("account-claim"),
+                        entry.duration("clock-skew"))
+                .settings();
         var role = entry.text("role").strip();
         if (settings == null || role.isEmpty() || !entry.name().matches("[\\w-]+")) {
             throw new KontorException(
@@ -51,36 +73,31 @@ final class JwtSection {
     }
 
     private @Nullable JwtSettings settings() {
-        var issuer = source.text(prefix + "issuer").strip();
+
         var keys = keys();
         if (keys == null) {
-            if (!issuer.isEmpty()) {
+            if (!issuer.isBlank()) {
                 throw new KontorException(
                         Code.INVALID_JWT_SETTINGS,
                         name + " has an issuer but no keys; give one of " + name + ".keys-file, url and secret-file");
             }
             return null;
         }
-        return new JwtSettings(
-                issuer,
-                source.text(prefix + "audience").strip(),
-                keys,
-                source.text(prefix + "account-claim").strip(),
-                source.duration(prefix + "clock-skew"));
+        return new JwtSettings(issuer.strip(), audience.strip(), keys, accountClaim.strip(), clockSkew);
     }
 
     private @Nullable Keys keys() {
-        var algorithms = Set.copyOf(source.list(prefix + "algorithms"));
+
         var given = new ArrayList<Keys>();
-        var file = ConfigSource.pathOrNull(source.text(prefix + "keys-file"), name + ".keys-file");
+        var file = ConfigSource.pathOrNull(keysFile, name + ".keys-file");
         if (file != null) {
-            given.add(new Keys.Given(ConfigSource.content(file), algorithms));
+            given.add(new Keys.Given(ConfigSource.content(file), Set.copyOf(algorithms)));
         }
-        var url = source.textOrNull(prefix + "url");
+
         if (url != null) {
-            given.add(new Keys.Published(uri(url), algorithms));
+            given.add(new Keys.Published(uri(url), Set.copyOf(algorithms)));
         }
-        var secret = source.secretLines(prefix + "secret-file");
+
         if (secret != null) {
             given.add(new Keys.Shared(secret));
         }
@@ -88,7 +105,7 @@ final class JwtSection {
             throw new KontorException(
                     Code.INVALID_JWT_SETTINGS,
                     name + " names keys in " + given.size() + " ways; expected one of keys-file, url and secret-file"
-                            + (prefix.isEmpty() ? "" : " (KONTOR_JWT_KEYS_FILE, _URL, _SECRET_FILE, _SECRET)"));
+                            + (name.equals(OWN) ? " (KONTOR_JWT_KEYS_FILE, _URL, _SECRET_FILE, _SECRET)" : ""));
         }
         return given.isEmpty() ? null : given.getFirst();
     }
