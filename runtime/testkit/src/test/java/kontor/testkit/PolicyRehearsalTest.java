@@ -143,6 +143,21 @@ class PolicyRehearsalTest {
                 .call(() -> new Policies(RehearsalModel.model(List.of(Trial.class))).warnings());
     }
 
+    private static String signature(Policy policy) {
+        var model = ScopedValue.where(TRIED, policy).call(() -> RehearsalModel.model(List.of(Trial.class)));
+        return Caller.inRole("clerk").grantsIn(model).scope(model.noun("Order")).signature();
+    }
+
+    @Test
+    void aReaderSharesNoLiveQueryWithAWriterOfTheSameRowsBecauseOnlyTheWriterSeesTheirDeletion() {
+        var open = where($.Order.state.is(State.OPEN));
+        var reader = Policy.forRole("clerk").reads($.Order, open);
+
+        assertThat(signature(reader))
+                .isEqualTo(signature(reader))
+                .isNotEqualTo(signature(Policy.forRole("clerk").writes($.Order, open)));
+    }
+
     @Test
     void aClaimedFieldWithoutAnIndexIsReported() {
         assertThat(warnings(Policy.forRole("buyer").reads($.Order).whose($.Order.buyer, "sub")))

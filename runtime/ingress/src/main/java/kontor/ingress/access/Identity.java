@@ -93,7 +93,7 @@ record Identity(OidcSettings.Claims names, JwtClaims claims) {
         return claim + ":" + text(claim);
     }
 
-    /** Returns the named claims for policies.  */
+    /** Returns the named claims for policies. */
     Map<String, List<String>> claims(Collection<String> wanted) {
         return claims.forPolicies(wanted, address() != null || (names.name().equals(EMAIL) && vouchedName() != null));
     }

@@ -96,8 +96,7 @@ public final class RequestGuard {
         }
     }
 
-    // An open node takes its callers for administrators, which the pages of other origins must not become by being
-    // allowed.
+    // An open node takes its callers for administrators, and allowing an origin must not make its pages administrators.
     private boolean isFromAllowedPage(Call call) {
         return crossOrigin.isUnderPolicies(call)
                 && crossOrigin.allows(call)

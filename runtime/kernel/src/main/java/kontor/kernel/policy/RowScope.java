@@ -162,8 +162,10 @@ public final class RowScope {
         return parts == null
                 ? "*"
                 : parts.stream()
-                        .map(part -> Json.text(
-                                Json.list().add(Filters.json(part.rows)).add(Json.of(part.grant.only()))))
+                        .map(part -> Json.text(Json.list()
+                                .add(Filters.json(part.rows))
+                                .add(Json.of(part.grant.only()))
+                                .add(part.isOwn())))
                         .collect(Collectors.joining());
     }
 }
