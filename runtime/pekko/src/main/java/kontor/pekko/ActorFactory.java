@@ -41,7 +41,7 @@ final class ActorFactory {
                 return prepared.resultNow();
             }
             self.pipeToSelf(prepared, Prepared::new);
-            return Behaviors.withStash(STASH_CAPACITY, stash -> stashing(id, stash));
+            return Behaviors.withStash(STASH_CAPACITY, stash -> stashing(id, stash, node));
         });
     }
 
@@ -82,7 +82,7 @@ final class ActorFactory {
         }));
     }
 
-    private static Behavior<Routed> stashing(String id, StashBuffer<Routed> stash) {
+    private static Behavior<Routed> stashing(String id, StashBuffer<Routed> stash, NodeContext node) {
         return Behaviors.receive(Routed.class)
                 .onMessage(Prepared.class, prepared -> {
                     if (prepared.behavior() != null) {
@@ -91,7 +91,12 @@ final class ActorFactory {
                     LOG.warn("{} could not start; the next message retries it", id, prepared.failure());
                     return Behaviors.stopped();
                 })
-                .onMessage(Routed.Stop.class, _ -> Behaviors.stopped())
+                .onMessage(Routed.Stop.class, _ -> {
+                    if (node.settings().clustered()) {
+                        stash.forEach(request -> Redelivery.passOn(request, node.region()));
+                    }
+                    return Behaviors.stopped();
+                })
                 .onMessage(Routed.class, message -> {
                     // Further messages are dropped: their senders time out and retry.
                     if (!stash.isFull()) {

@@ -143,8 +143,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             case Routed.InsideStep(var request, var caller) -> step(request, caller);
             case Routed.Holds request -> current.handle(new EntityInput.Holds(request.value(), request.replyTo()));
             case Routed.Decided decided -> decided(decided);
-            case Routed.Look look ->
-                shard.incarnation().durable().thenRun(() -> look.replyTo().tell(state));
+            case Routed.Look look -> look(look, state);
             case Routed.Idle _ -> {
                 if (current.machine.isIdle()) {
                     passivate();
@@ -181,6 +180,16 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
         if (stopping) {
             context.getSelf().tell(new Routed.Stop());
         }
+    }
+
+    private void look(Routed.Look look, EntityState state) {
+        var _ = shard.incarnation().durable().whenComplete((_, ended) -> {
+            if (ended == null) {
+                look.replyTo().tell(state);
+            } else {
+                Redelivery.passOn(look, node.region());
+            }
+        });
     }
 
     /** Whether the shard's incarnation has ended, another release was deployed, or the state may include a forgotten person. */

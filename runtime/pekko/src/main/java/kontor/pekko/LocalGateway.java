@@ -114,8 +114,8 @@ final class LocalGateway implements Gateway {
             int shard = found.get().run().shard();
             var checked =
                     operation == Operation.NEWEST ? requireForcible(run) : CompletableFuture.<Void>completedStage(null);
-            return checked.thenCompose(_ -> shards.<Effect.Operated>ask(
-                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), ShardClient.TIMEOUT))
+            return checked.thenCompose(_ -> shards.<Effect.Operated>askOnce(
+                            replyTo -> new Routed.Operate(shard, run, operation, by, replyTo), "the run " + run))
                     .thenApply(LocalGateway::operated);
         });
     }
@@ -178,9 +178,9 @@ final class LocalGateway implements Gateway {
     @Override
     public CompletionStage<Admitted> tickNow(String name, @Nullable String by) {
         var rule = node.model().firstNameOf(name);
-        return shards.<Object>ask(
+        return shards.<Object>askOnce(
                         replyTo -> new Routed.Command(node.shardOf(rule), new ShardCommand.TickNow(rule, by, replyTo)),
-                        ShardClient.TIMEOUT)
+                        "the runs of " + name)
                 .thenCompose(answer -> switch (answer) {
                     case Effect.Submitted submitted ->
                         submissions.admitted(submitted.results().getFirst(), Duration.ZERO);

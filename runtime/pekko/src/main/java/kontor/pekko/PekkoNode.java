@@ -293,6 +293,7 @@ public final class PekkoNode implements AutoCloseable {
                 () -> context.changes().tick(context.store().erasures()));
         if (context.settings().clustered()) {
             context.feed().poll(context);
+            Redelivery.start(system, context.region());
             context.homes().onStarted(context.traffic()::started);
             membership.onDead(dead -> {
                 context.takeover().begin();

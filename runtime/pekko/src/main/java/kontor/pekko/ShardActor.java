@@ -2,9 +2,11 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,6 +46,9 @@ final class ShardActor {
     /** How long decisions are held back to fill a record. The scheduler rounds this up to its next tick. */
     private static final Duration LINGER = Duration.ofMillis(5);
 
+    /** How long a shard that is told to stop waits for the runs that operations need to be read. */
+    private static final Duration LAST_OPERATIONS = Duration.ofSeconds(2);
+
     private final int shard;
     private final long epoch;
     private final NodeContext node;
@@ -55,12 +60,15 @@ final class ShardActor {
     private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
+    // The callers whose operations on runs are unanswered.
+    private final Set<Object> operators = new HashSet<>();
     // Rate counts are never stored.
     private final Buckets buckets = new Buckets();
     private CompletionStage<Void> lastWrite = CompletableFuture.completedStage(null);
     private @Nullable Cancellable linger;
     // Nudges since the last write.
     private int idleNudges;
+    private boolean stopsAfterOperations;
     private CompletableFuture<Boolean> ownerCheck = CompletableFuture.completedFuture(true);
 
     /** An action that another thread wants run inside this actor. */
@@ -144,17 +152,12 @@ final class ShardActor {
             case Routed.SubmitFresh(var fresh, var wait, var answer) ->
                 submit(new ShardCommand.Submit(List.of(fresh), wait.isPositive(), null, answer, true), wait);
             case Routed.Watch watch -> watch(watch);
-            case Routed.Operate operate ->
-                handle(new ShardCommand.OperateRun(
-                        operate.run(), operate.operation(), operate.by(), operate.replyTo()));
+            case Routed.Operate operate -> operate(operate);
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
             case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
             case Routed.PlaceOf place -> place.replyTo().tell(driver.machine().placeOf(place.run()));
             case Routed.Ping ping -> answer(ping);
-            case Routed.Stop _ -> {
-                runs.close();
-                driver.stop();
-            }
+            case Routed.Stop _ -> stopAfterOperations();
             case Ended _ -> {
                 return Behaviors.stopped();
             }
@@ -163,6 +166,27 @@ final class ShardActor {
             }
         }
         return Behaviors.same();
+    }
+
+    private void operate(Routed.Operate operate) {
+        operators.add(operate.replyTo());
+        handle(new ShardCommand.OperateRun(operate.run(), operate.operation(), operate.by(), operate.replyTo()));
+    }
+
+    // The driver would report an operation that waits for its run as lost, and nobody can retry that safely.
+    private void stopAfterOperations() {
+        if (operators.isEmpty()) {
+            stopDriver();
+        } else {
+            stopsAfterOperations = true;
+            later(LAST_OPERATIONS, this::stopDriver);
+        }
+    }
+
+    private void stopDriver() {
+        stopsAfterOperations = false;
+        runs.close();
+        driver.stop();
     }
 
     private void answer(Routed.Ping ping) {
@@ -348,6 +372,9 @@ final class ShardActor {
             timer.cancel();
         }
         tell(waiter, answer);
+        if (operators.remove(waiter) && operators.isEmpty() && stopsAfterOperations) {
+            self.tell(new Task(this::stopDriver));
+        }
     }
 
     @SuppressWarnings("unchecked")

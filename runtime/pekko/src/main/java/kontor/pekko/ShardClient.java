@@ -39,7 +39,19 @@ final class ShardClient {
         return ask(node.region(), message, timeout);
     }
 
-    /** The same, to the region or directly to a shard actor of this node. */
+    /** Sends a request that has no id, so that a second one would take effect again. The error names what to check first. */
+    <T> CompletionStage<T> askOnce(Function<ActorRef<Object>, Routed> message, String check) {
+        return this.<T>ask(message, TIMEOUT)
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(
+                        Futures.cause(failure) instanceof OutcomeUnknown
+                                ? new KontorException(
+                                        Code.SHARD_MOVED,
+                                        "the shard restarted or moved before it could answer, so the request may have taken effect. Look at "
+                                                + check + " before you send it again")
+                                : failure));
+    }
+
+    /** Sends one request to the region, or directly to a shard actor of this node. */
     @SuppressWarnings("unchecked")
     <T> CompletionStage<T> ask(ActorRef<Routed> route, Function<ActorRef<Object>, Routed> message, Duration timeout) {
         return AskPattern.<Routed, Object>ask(
