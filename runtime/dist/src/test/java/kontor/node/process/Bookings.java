@@ -20,8 +20,8 @@ final class Bookings {
     private int woken;
 
     /** Takes every open trip one stage further, and books more. */
-    void advance(List<Caller> nodes) {
-        settle(nodes);
+    void advance(List<Caller> nodes, boolean areAllUpgraded) {
+        settle(nodes, areAllUpgraded);
         for (int i = 0; i < IN_A_ROUND; i++) {
             runs.add(send(nodes.get(i % nodes.size()), "booked", runs.size()).at("/runs/0/id"));
         }
@@ -33,11 +33,9 @@ final class Bookings {
         }
     }
 
-    private void settle(List<Caller> nodes) {
+    private void settle(List<Caller> nodes, boolean areAllUpgraded) {
         for (; woken < paid; woken++) {
-            var wake = "/runs/" + runs.get(woken) + "/wake";
-            assertThat(nodes.get((woken + 2) % nodes.size()).post(wake, "").status())
-                    .isBetween(200, 202);
+            wake(nodes.get((woken + 2) % nodes.size()), "/runs/" + runs.get(woken), areAllUpgraded);
             awaitOnAll(nodes, woken, "completed", 11);
         }
         for (; paid < runs.size(); paid++) {
@@ -46,10 +44,23 @@ final class Bookings {
         }
     }
 
+    // A node of an earlier release drops an operation that reaches it while it hands the run's shard off.
+    private static void wake(Caller node, String run, boolean areAllUpgraded) {
+        var answer = node.post(run + "/wake", "");
+        if (!areAllUpgraded && answer.at("/code").equals("KON-1507")) {
+            System.err.println("Bookings: " + answer.text());
+            if (!node.get(run).at("/state").equals("sleeping")) {
+                return;
+            }
+            answer = node.post(run + "/wake", "");
+        }
+        assertThat(answer.status()).as(answer.text()).isBetween(200, 202);
+    }
+
     /** Ends all trips, each of which must have taken one seat. */
     void finish(List<Caller> nodes) {
-        settle(nodes);
-        settle(nodes);
+        settle(nodes, true);
+        settle(nodes, true);
         assertThat(nodes.getFirst().get("/db/Coach/coach").at("/state/seats")).isEqualTo(Integer.toString(runs.size()));
         assertThat(IntStream.range(0, runs.size()))
                 .map(trip -> ticket(nodes.getFirst(), trip))

@@ -12,34 +12,31 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An installation of the release that people upgrade from: the one that a property names, or one built from git. */
-record EarlierRelease(Path installation) {
-    static final String COMMIT = "1aa8919";
-
-    private static final String VERSION = "0.1.0";
-    private static final String PROPERTY = "kontor.earlier";
+/** An installation of a release that people upgrade from: the one that a property names, or one built from git. */
+record EarlierRelease(String version, Path installation) {
     // Its launcher builds the installation before it executes a command.
-    private static final String BUILD = "git -C \"$1\" archive -o \"$PWD/sources.tar\" " + COMMIT
+    private static final String BUILD = "git -C \"$1\" archive -o \"$PWD/sources.tar\" \"$2\""
             + " && tar xf sources.tar && KONTOR_BUILD= ./kontor --version";
 
     /** Fails with the remedy if there is none. */
-    static EarlierRelease get() throws IOException, InterruptedException {
-        var given = System.getProperty(PROPERTY);
-        var sources = NodeProcess.ROOT.resolve("target/release-" + COMMIT);
+    static EarlierRelease get(String commit, String version) throws IOException, InterruptedException {
+        var property = "kontor.earlier." + commit;
+        var given = System.getProperty(property);
+        var sources = NodeProcess.ROOT.resolve("target/release-" + commit);
         var release = new EarlierRelease(
-                given == null ? sources.resolve("runtime/dist/target/kontor-" + VERSION) : Path.of(given));
-        var output = given == null && !Files.exists(release.jar()) ? build(sources) : "";
+                version, given == null ? sources.resolve("runtime/dist/target/kontor-" + version) : Path.of(given));
+        var output = given == null && !Files.exists(release.jar()) ? build(commit, sources) : "";
         if (!Files.exists(release.jar())) {
-            throw new IllegalStateException("the release " + COMMIT + " has no " + release.jar()
+            throw new IllegalStateException("the release " + commit + " has no " + release.jar()
                     + ". It is built from the history of git, which a shallow clone lacks (git fetch --unshallow);"
-                    + " or name an installation of it with -D" + PROPERTY + "=FOLDER\n" + output);
+                    + " or name an installation of it with -D" + property + "=FOLDER\n" + output);
         }
         return release;
     }
 
-    private static String build(Path sources) throws IOException, InterruptedException {
+    private static String build(String commit, Path sources) throws IOException, InterruptedException {
         var log = Files.createDirectories(sources).resolve("build.log");
-        var builder = new ProcessBuilder("sh", "-c", BUILD, "sh", NodeProcess.ROOT.toString())
+        var builder = new ProcessBuilder("sh", "-c", BUILD, "sh", NodeProcess.ROOT.toString(), commit)
                 .directory(sources.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
@@ -72,7 +69,7 @@ record EarlierRelease(Path installation) {
     }
 
     private Path library(String name) {
-        return installation.resolve("repository/kontor/kontor-%1$s/%2$s/kontor-%1$s-%2$s.jar".formatted(name, VERSION));
+        return installation.resolve("repository/kontor/kontor-%1$s/%2$s/kontor-%1$s-%2$s.jar".formatted(name, version));
     }
 
     private static void run(String tool, List<String> arguments) {

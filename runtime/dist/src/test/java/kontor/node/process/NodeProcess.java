@@ -300,6 +300,10 @@ final class NodeProcess implements AutoCloseable {
         return environment;
     }
 
+    Path jar() {
+        return jar;
+    }
+
     long pid() {
         return process.pid();
     }

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.node.access.Caller;
@@ -16,14 +17,14 @@ import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
+import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of the {@link EarlierRelease} on Cassandra are upgraded as docs/cluster.md says, under load, and one of
+ * Three nodes of an {@link EarlierRelease} are upgraded as docs/cluster.md says, under load, and one of
  * them goes back on the way. The businesses stay as that release compiled them.
  */
 @UsesCluster
@@ -41,36 +42,59 @@ class RollingUpgradeIT {
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final Bookings bookings = new Bookings();
+    private final Assignments tasks = new Assignments();
     private EarlierRelease earlier;
     private CassandraServer cassandra;
+    private PostgresServer postgres;
     private List<Path> businesses;
     private LoadDriver load;
 
-    @BeforeEach
-    void startTheEarlierRelease() throws IOException, InterruptedException {
-        earlier = EarlierRelease.get();
+    @Test
+    void nothingIsLostOrDoubledInAnUpgradeFromTheFirstClusterRelease() throws Exception {
+        start(EarlierRelease.get("1aa8919", "0.1.0"), cassandra());
+        upgradeUnderLoad();
+    }
+
+    @Test
+    void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnCassandra() throws Exception {
+        start(EarlierRelease.get("cd435e9", "0.2.0"), cassandra());
+        upgradeUnderLoad();
+    }
+
+    @Test
+    void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnPostgres() throws Exception {
+        start(EarlierRelease.get("cd435e9", "0.2.0"), postgres());
+        upgradeUnderLoad();
+    }
+
+    private ClusterStore cassandra() throws IOException {
+        cassandra = CassandraServer.create(folder.resolve("cassandra"));
+        cassandra.start();
+        return ClusterStore.cassandra(cassandra.address().getPort(), "kontor");
+    }
+
+    private ClusterStore postgres() throws SQLException {
+        postgres = PostgresServer.create();
+        return ClusterStore.postgres(
+                List.of(postgres.port()), postgres.newDatabase(), PostgresServer.USER + ":" + postgres.password());
+    }
+
+    private void start(EarlierRelease release, ClusterStore store) throws IOException {
+        earlier = release;
         businesses = List.of(
                 earlier.business(folder, "kontor.node.history.Ledger", LEDGER),
                 earlier.business(folder, "trips.Trips", TRIPS));
-        cassandra = CassandraServer.create(folder.resolve("cassandra"));
-        cassandra.start();
         configure(1);
         var ports = Stream.generate(FreePorts::one).limit(NODES).toList();
         var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         for (int port : ports) {
-            var environment = Map.of(
-                    "KONTOR_CONF",
-                    folder.resolve("kontor.conf").toString(),
-                    "KONTOR_STORE",
-                    "cassandra",
-                    "KONTOR_CASSANDRA_CONTACT_POINTS",
-                    "127.0.0.1:" + cassandra.address().getPort(),
-                    "KONTOR_PERSONAL_KEYS",
-                    folder.resolve("keys").toString(),
-                    "KONTOR_CLUSTER_PORT",
-                    Integer.toString(port),
-                    "KONTOR_CLUSTER_SEEDS",
-                    seeds);
+            var environment = new HashMap<>(store.environment().through(direct -> direct));
+            environment.put("KONTOR_CONF", folder.resolve("kontor.conf").toString());
+            environment.put("KONTOR_PERSONAL_KEYS", folder.resolve("keys").toString());
+            environment.put("KONTOR_CLUSTER_PORT", Integer.toString(port));
+            if (store.needsSeeds()) {
+                environment.put("KONTOR_CLUSTER_SEEDS", seeds);
+            }
             var home = Files.createDirectories(folder.resolve("node-" + nodes.size()));
             nodes.add(new NodeProcess(earlier.jar(), home, businesses, environment, NodeProcess.FLAGS));
             // The first node creates the tables and forms the cluster.
@@ -88,15 +112,17 @@ class RollingUpgradeIT {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         nodes.forEach(NodeProcess::close);
         if (cassandra != null) {
             cassandra.close();
         }
+        if (postgres != null) {
+            postgres.close();
+        }
     }
 
-    @Test
-    void nothingIsLostOrDoubledWhileOldAndNewNodesShareACluster() throws IOException {
+    private void upgradeUnderLoad() throws IOException {
         long seed = System.nanoTime();
         say("seed " + seed + ", logs in " + folder);
         try (var clients = new Nodes(nodes.stream().map(NodeProcess::url).toList())) {
@@ -116,6 +142,7 @@ class RollingUpgradeIT {
             say(load.sent().size() + " entries; sent again " + load.again());
             assertThat(load.surprises()).isEmpty();
             bookings.finish(callers());
+            tasks.verify(callers());
             assertThat(new HistoryReader(clients).check(load.sent(), load.era(), load.began()))
                     .isEmpty();
         }
@@ -138,7 +165,8 @@ class RollingUpgradeIT {
 
     private void work(String cluster) {
         assertThat(load.probe(SUBJECTS)).as(cluster + ": " + load.surprises()).hasSize(SUBJECTS);
-        bookings.advance(callers());
+        bookings.advance(callers(), nodes.stream().allMatch(node -> node.jar().equals(NodeProcess.JAR)));
+        tasks.assign(callers());
         say(cluster + ": " + callers().getFirst().get("/cluster").text());
     }
 
