@@ -2,11 +2,9 @@ package kontor.pekko;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
@@ -60,15 +58,12 @@ final class ShardActor {
     private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
-    // The callers whose operations on runs are unanswered.
-    private final Set<Object> operators = new HashSet<>();
     // Rate counts are never stored.
     private final Buckets buckets = new Buckets();
     private CompletionStage<Void> lastWrite = CompletableFuture.completedStage(null);
     private @Nullable Cancellable linger;
     // Nudges since the last write.
     private int idleNudges;
-    private boolean stopsAfterOperations;
     private CompletableFuture<Boolean> ownerCheck = CompletableFuture.completedFuture(true);
 
     /** An action that another thread wants run inside this actor. */
@@ -152,7 +147,9 @@ final class ShardActor {
             case Routed.SubmitFresh(var fresh, var wait, var answer) ->
                 submit(new ShardCommand.Submit(List.of(fresh), wait.isPositive(), null, answer, true), wait);
             case Routed.Watch watch -> watch(watch);
-            case Routed.Operate operate -> operate(operate);
+            case Routed.Operate operate ->
+                handle(new ShardCommand.OperateRun(
+                        operate.run(), operate.operation(), operate.by(), operate.replyTo()));
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
             case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
             case Routed.PlaceOf place -> place.replyTo().tell(driver.machine().placeOf(place.run()));
@@ -168,25 +165,10 @@ final class ShardActor {
         return Behaviors.same();
     }
 
-    private void operate(Routed.Operate operate) {
-        operators.add(operate.replyTo());
-        handle(new ShardCommand.OperateRun(operate.run(), operate.operation(), operate.by(), operate.replyTo()));
-    }
-
-    // The driver would report an operation that waits for its run as lost, and nobody can retry that safely.
     private void stopAfterOperations() {
-        if (operators.isEmpty()) {
-            stopDriver();
-        } else {
-            stopsAfterOperations = true;
-            later(LAST_OPERATIONS, this::stopDriver);
+        if (!driver.stopAfterOperations()) {
+            later(LAST_OPERATIONS, driver::stop);
         }
-    }
-
-    private void stopDriver() {
-        stopsAfterOperations = false;
-        runs.close();
-        driver.stop();
     }
 
     private void answer(Routed.Ping ping) {
@@ -314,6 +296,11 @@ final class ShardActor {
         }
 
         @Override
+        public void stopping() {
+            runs.close();
+        }
+
+        @Override
         public void stop() {
             runs.close();
             node.localShards().down(shard, lastWrite);
@@ -372,9 +359,6 @@ final class ShardActor {
             timer.cancel();
         }
         tell(waiter, answer);
-        if (operators.remove(waiter) && operators.isEmpty() && stopsAfterOperations) {
-            self.tell(new Task(this::stopDriver));
-        }
     }
 
     @SuppressWarnings("unchecked")

@@ -42,6 +42,12 @@ public final class Kitchen implements Business {
         db.upsert($.Cup, touch.cup(), $.Cup.naps.plus(1));
     });
 
+    final Rule dozed = on($.Cup.dozed, touch -> {
+        sleep(Duration.ofMillis(touch.millis()));
+        sleep(Duration.ofMillis(touch.millis()));
+        db.upsert($.Cup, touch.cup(), $.Cup.naps.plus(1));
+    });
+
     final Rule blinked = on($.Cup.blinked, touch -> {
                 THREADS.add(new WeakReference<>(Thread.currentThread()));
                 sleep(Duration.ofMillis(touch.millis()));

@@ -54,20 +54,23 @@ class MovingShardsTest {
 
     private void operate(LocalCluster cluster, Gateway gateway, String cup) {
         while (!isOver.get()) {
-            var nap = FaultyNode.message("napped", "nap-" + naps.incrementAndGet(), cup, cup, 3_600_000);
+            var nap = FaultyNode.message("dozed", "nap-" + naps.incrementAndGet(), cup, cup, 3_600_000);
             var run = Futures.await(gateway.submit(List.of(nap), Duration.ZERO))
                     .getFirst()
                     .runs()
                     .getFirst()
                     .id();
-            FaultyNode.await("a sleeping run", () -> isSleeping(cluster, run));
-            for (int i = 0; i < 5; i++) {
-                var refusal = gateway.operate(run, Operation.RETRY).handle((_, failure) -> FaultyNode.code(failure));
-                assertThat(refusal.toCompletableFuture().join()).isEqualTo("KON-1410");
-                assertThat(Futures.await(gateway.live("Cup", cup))).isPresent();
+            // If the first wake took effect twice, it would end the second sleep as well.
+            for (int sleep = 0; sleep < 2; sleep++) {
+                FaultyNode.await("a sleeping run", () -> isSleeping(cluster, run));
+                for (int i = 0; i < 3; i++) {
+                    var refusal =
+                            gateway.operate(run, Operation.RETRY).handle((_, failure) -> FaultyNode.code(failure));
+                    assertThat(refusal.toCompletableFuture().join()).isEqualTo("KON-1410");
+                    assertThat(Futures.await(gateway.live("Cup", cup))).isPresent();
+                }
+                Futures.await(gateway.operate(run, Operation.WAKE));
             }
-            // A wake that took effect and was passed on as well would be refused the second time.
-            Futures.await(gateway.operate(run, Operation.WAKE));
         }
     }
 

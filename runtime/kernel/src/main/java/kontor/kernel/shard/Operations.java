@@ -69,6 +69,11 @@ final class Operations {
         return loaded != null;
     }
 
+    /** Whether an operation waits for its run to be read. */
+    boolean anyPending() {
+        return !pending.isEmpty();
+    }
+
     /** Refuses the operations that wait for a run to be read. */
     void refuse(String run, KontorException reason, Out out) {
         var waiting = pending.remove(run);

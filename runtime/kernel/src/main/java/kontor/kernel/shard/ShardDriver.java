@@ -35,6 +35,7 @@ public final class ShardDriver {
     private final Set<Object> callers = new LinkedHashSet<>();
     private Phase phase = new Phase.Idle();
     private boolean stopping;
+    private boolean stopsAfterOperations;
     private long sequence;
 
     /** Carries out the driver's decisions. */
@@ -50,6 +51,9 @@ public final class ShardDriver {
 
         /** Tells a caller that the shard has stopped: only the store knows whether the request took effect. */
         void unanswered(Object waiter);
+
+        /** Reports that the shard makes no more decisions, although its last records may still be under way. */
+        default void stopping() {}
 
         /** Ends the incarnation. The next one starts from the store. */
         void stop();
@@ -173,6 +177,10 @@ public final class ShardDriver {
     }
 
     private void advance() {
+        if (stopsAfterOperations && !stopping && !machine.hasPendingOperations()) {
+            stop();
+            return;
+        }
         while (phase instanceof Phase.Idle && decided.urgency().isDue()) {
             writeNext();
         }
@@ -274,12 +282,28 @@ public final class ShardDriver {
      * more are made.
      */
     public void stop() {
+        if (stopping) {
+            return;
+        }
         stopping = true;
+        host.stopping();
         if (isFull()) {
             abort();
         } else {
             flush();
         }
+    }
+
+    /**
+     * Stops the shard as soon as no operation waits for its run to be read. Such an operation has no id, so its caller could not
+     * retry it safely.
+     *
+     * @return whether the shard is stopping already; if it is not, the host calls {@link #stop} when it can wait no longer
+     */
+    public boolean stopAfterOperations() {
+        stopsAfterOperations = true;
+        flush();
+        return stopping;
     }
 
     /** Ends the incarnation now. Decisions that are not durable are lost. */

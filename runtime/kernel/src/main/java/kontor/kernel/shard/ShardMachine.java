@@ -389,6 +389,10 @@ public final class ShardMachine {
         return runs.executing() > 0 || reads.anyStarting() || participants.isApplying();
     }
 
+    boolean hasPendingOperations() {
+        return operations.anyPending();
+    }
+
     /** How many entities are reserved by transactions. */
     @ApiStatus.Internal
     public int reservations() {

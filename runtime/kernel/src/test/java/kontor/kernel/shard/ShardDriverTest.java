@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
@@ -57,6 +58,32 @@ class ShardDriverTest implements ShardDriver.Host {
         driver.handle(new ShardCommand.TickNow("rule", "tick"), ShardHarness.AT);
         driver.written();
         assertThat(told).containsExactly("write 1", "unanswered pause", "unanswered tick", "accepted a", "stop");
+    }
+
+    @Test
+    void aShardThatMovesFirstAnswersTheOperationsThatWaitForTheirRuns() {
+        driver.handle(new ShardCommand.OperateRun("run", Operation.WAKE, null, "wake"), ShardHarness.AT);
+        assertThat(driver.stopAfterOperations()).isFalse();
+        assertThat(told).isEmpty();
+
+        driver.handle(new ShardCommand.NotLoaded("run", true), ShardHarness.AT);
+        driver.proceed();
+        driver.stop();
+        assertThat(told).containsExactly(ShardMachine.noRun("run").code() + " wake", "stop");
+    }
+
+    @Test
+    void aShardThatCanWaitNoLongerReportsItsOperationsAsUnanswered() {
+        driver.handle(new ShardCommand.OperateRun("run", Operation.WAKE, null, "wake"), ShardHarness.AT);
+        driver.stopAfterOperations();
+        driver.stop();
+        assertThat(told).containsExactly("unanswered wake", "stop");
+    }
+
+    @Test
+    void aShardWithoutOperationsStopsAtOnce() {
+        assertThat(driver.stopAfterOperations()).isTrue();
+        assertThat(told).containsExactly("stop");
     }
 
     @Test
