@@ -18,8 +18,13 @@ public record AccessSettings(
         @Nullable String jwtRolesClaim,
         @Nullable OidcSettings oidc,
         List<Issuer> issuers) {
-    /** An issuer whose tokens all get one role of a policy, whatever they claim. */
-    public record Issuer(String name, JwtSettings tokens, String role) {}
+    /**
+     * An issuer whose tokens all get one role of a policy, whatever they claim.
+     *
+     * @param subPrefix the text that policies see in front of the claim {@code sub}
+     * @param sharesAccounts whether other issuers with this prefix give each person the same {@code sub}
+     */
+    public record Issuer(String name, JwtSettings tokens, String role, String subPrefix, boolean sharesAccounts) {}
 
     /** Creates settings without issuers for customers. */
     public AccessSettings(Roles roles, @Nullable String jwtRolesClaim, @Nullable OidcSettings oidc) {

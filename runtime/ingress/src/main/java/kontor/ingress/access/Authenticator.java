@@ -4,8 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kontor.ingress.Deployed;
@@ -29,7 +27,7 @@ public final class Authenticator {
     private final Map<Principal, byte[]> configured = new HashMap<>();
     private final Keys keys;
     private final @Nullable VerifiedTokens withRoles;
-    private final Map<AccessSettings.Issuer, VerifiedTokens> issuers = new LinkedHashMap<>();
+    private final CustomerTokens customers;
     private volatile @Nullable Release release;
 
     /** The roles, permissions and policies of the release that is served. */
@@ -41,10 +39,7 @@ public final class Authenticator {
         this.withRoles = verifier == null || settings.access().jwtRolesClaim() == null
                 ? null
                 : new VerifiedTokens(verifier, clock);
-        settings.access()
-                .issuers()
-                .forEach(issuer ->
-                        issuers.put(issuer, new VerifiedTokens(new JwtVerifier(issuer.tokens(), clock), clock)));
+        this.customers = new CustomerTokens(settings.access().issuers(), clock);
         settings.keys()
                 .forEach((name, key) ->
                         configured.put(Principal.configured(name), key.getBytes(StandardCharsets.UTF_8)));
@@ -134,7 +129,7 @@ public final class Authenticator {
             found = tokenHolder(token);
         }
         if (found == null
-                && !issuers.isEmpty()
+                && !customers.isEmpty()
                 && token.chars().filter(character -> character == '.').count() == 2) {
             throw new KontorException(
                     Code.NOT_AUTHENTICATED,
@@ -159,16 +154,9 @@ public final class Authenticator {
             return null;
         }
         var wanted = served.policies().claims();
-        for (var issuer : issuers.entrySet()) {
-            var token = issuer.getValue().verify(text);
-            if (token != null) {
-                return new Principal(
-                        "customer:" + issuer.getKey().name() + ":" + token.account(),
-                        Principal.Kind.CUSTOMER,
-                        List.of(issuer.getKey().role()),
-                        token.expiresAt(),
-                        token.claims().forPolicies(wanted));
-            }
+        var customer = customers.holder(text, wanted);
+        if (customer != null) {
+            return customer;
         }
         var claim = settings.access().jwtRolesClaim();
         var token = withRoles == null ? null : withRoles.verify(text);

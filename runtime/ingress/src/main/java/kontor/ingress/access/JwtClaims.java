@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * {@code realm_access.roles}.
  */
 record JwtClaims(Map<String, Object> values) {
-    private static final String EMAIL = "email";
     private static final int MAX_NAME_LENGTH = 255;
 
     /** Whether a text can name a caller in histories and logs. */
@@ -91,7 +90,7 @@ record JwtClaims(Map<String, Object> values) {
                     .filter(one -> one instanceof String || one instanceof Long || one instanceof Integer)
                     .map(String::valueOf)
                     .toList();
-            if (!texts.isEmpty() && !isDisowned(name) && (isAddressVouchedFor || !name.equals(EMAIL))) {
+            if (!texts.isEmpty() && !isDisowned(name) && (isAddressVouchedFor || !name.equals(Identity.EMAIL))) {
                 claims.put(name, texts);
             }
         }

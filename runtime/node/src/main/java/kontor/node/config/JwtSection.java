@@ -44,9 +44,27 @@ record JwtSection(
                 .settings();
     }
 
-    /** Reads the issuers of customers' tokens. Refused with KON-1203 if one is incomplete or unsafe. */
+    /** Reads the issuers of customers' tokens. Refused with KON-1203 if one is incomplete or unsafe, or if two may be confused. */
     static List<AccessSettings.Issuer> issuers(ConfigSource source) {
-        return source.entries("http.issuers").stream().map(JwtSection::ofEntry).toList();
+        var issuers =
+                source.entries("http.issuers").stream().map(JwtSection::ofEntry).toList();
+        issuers.forEach(one -> issuers.forEach(other -> requireSeparateAccounts(one, other)));
+        return issuers;
+    }
+
+    // A sub is unique only within its issuer. Different roles do not help, because their policies may tie it to the
+    // same field.
+    private static void requireSeparateAccounts(AccessSettings.Issuer one, AccessSettings.Issuer other) {
+        if (!one.tokens().issuer().equals(other.tokens().issuer())
+                && one.subPrefix().equals(other.subPrefix())
+                && !(one.sharesAccounts() && other.sharesAccounts())) {
+            throw new KontorException(
+                    Code.INVALID_JWT_SETTINGS,
+                    "http.issuers." + one.name() + " and http.issuers." + other.name()
+                            + " may give the same sub to different people, who would then see each other's rows; give the issuer that has"
+                            + " no rows yet a sub-prefix of its own, such as \"partner:\", or set shares-accounts = true on both if they"
+                            + " give each person the same sub");
+        }
     }
 
     private static AccessSettings.Issuer ofEntry(ConfigSource entry) {
@@ -69,7 +87,8 @@ record JwtSection(
                     name
                             + " needs issuer, audience, role and one of url, keys-file and secret-file, and a name of letters, digits, - and _");
         }
-        return new AccessSettings.Issuer(entry.name(), settings, role);
+        return new AccessSettings.Issuer(
+                entry.name(), settings, role, entry.text("sub-prefix").strip(), entry.flag("shares-accounts"));
     }
 
     private @Nullable JwtSettings settings() {

@@ -30,6 +30,7 @@ class PoliciesTest {
     private static final String SHOP = "https://shop.example.com";
 
     private static IdentityProvider provider;
+    private static IdentityProvider partner;
     private static Ticketing site;
     private static Caller root;
 
@@ -40,15 +41,17 @@ class PoliciesTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         provider = new IdentityProvider();
+        partner = new IdentityProvider();
         var settings = """
                 kontor.http {
                   api.origins = ["%2$s"]
                   issuers.shop { issuer = "%1$s", audience = kontor, url = "%1$s/keys", role = buyer }
+                  issuers.partner { issuer = "%4$s", audience = kontor, url = "%4$s/keys", role = buyer, sub-prefix = "partner:" }
                   oidc { issuer = "%1$s", client-id = %3$s }
                   roles.staff { policy = true, groups = [office] }
                   roles.buyer { read = [Scan] }
                   limits.anonymous-per-minute = 0
-                }""".formatted(provider.url(), SHOP, IdentityProvider.CLIENT);
+                }""".formatted(provider.url(), SHOP, IdentityProvider.CLIENT, partner.url());
         var sources = Ticketing.with("""
                 record Wish(String show, List<Integer> seats, @Nullable BigDecimal tip) {
                     Wish {
@@ -67,6 +70,7 @@ class PoliciesTest {
     static void stop() {
         site.close();
         provider.close();
+        partner.close();
     }
 
     private static String outcome(Answer answer) {
@@ -534,6 +538,24 @@ class PoliciesTest {
                 .as("a permission of the configured role with the same name")
                 .isEqualTo(403);
         assertThat(root.get("/db/Booking/" + order + "/history").each("by")).containsExactly("customer:shop:" + id);
+    }
+
+    @Test
+    void customersWithTheSameSubAtTwoIssuersAreDifferentPeople() {
+        var id = fresh("cy");
+        var own = root.with(provider.jwt(id, Map.of()));
+        var referred = root.with(partner.jwt(id, Map.of()));
+        var impostor = root.with(provider.jwt("partner:" + id, Map.of()));
+        var show = site.show(jazz, true);
+
+        assertThat(hold(own, id + "-own", show, "").at("/result/buyer")).isEqualTo(id);
+        assertThat(hold(referred, id + "-referred", show, "").at("/result/buyer"))
+                .isEqualTo("partner:" + id);
+
+        assertThat(own.get("/db/Booking").each("id")).containsExactly(id + "-own");
+        assertThat(referred.get("/db/Booking").each("id")).containsExactly(id + "-referred");
+        assertThat(impostor.get("/db/Booking/count").at("/count")).isEqualTo("0");
+        assertThat(outcome(hold(impostor, fresh("o"), show, ""))).isEqualTo("403 KON-1656");
     }
 
     @Test
