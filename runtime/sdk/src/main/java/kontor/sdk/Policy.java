@@ -1,6 +1,7 @@
 package kontor.sdk;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import kontor.sdk.spi.PolicyClause;
 import kontor.sdk.words.Field;
@@ -40,7 +41,8 @@ public sealed class Policy {
 
     /** Declares a role, which API keys, tokens and people can then have. Several policies for one role add up. */
     public static Policy forRole(String role) {
-        return new Policy(String.valueOf(role), List.of());
+        // Null would mean anyone. The empty name is refused when the business is loaded.
+        return new Policy(Objects.requireNonNullElse(role, ""), List.of());
     }
 
     /** Begins a policy for all callers, including those without a credential. It can allow reading and sending, but not writing. */

@@ -123,6 +123,7 @@ class PolicyRehearsalTest {
                 Arguments.of(buyer.reads($.Order).whose($.Order.buyer, ""), "expected a name such as sub"),
                 Arguments.of(buyer.sends($.Order.placed).about($.Order), "its own role reads none"),
                 Arguments.of(buyer.sends($.Order.created), "which callers cannot send"),
+                Arguments.of(Policy.forRole(null).reads($.Order), "expected a name of up to 64 letters"),
                 Arguments.of(Policy.forRole("Admin").reads($.Order), "is built in"),
                 Arguments.of(Policy.forAnyone().writes($.Order), "lets anyone write Order"),
                 Arguments.of(
