@@ -15,6 +15,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.testkit.virtual.Submission;
+import org.jspecify.annotations.Nullable;
 
 /** The callers of a site. They know only the first names of the vocabulary, and send a message until it is answered. */
 final class Clients {
@@ -91,6 +92,31 @@ final class Clients {
                         exists
                                 ? HttpWrite.update(noun(model), member, fields, asked)
                                 : HttpWrite.create(noun(model), member, fields, asked)));
+    }
+
+    void createCard(String card, String holder) {
+        var asked = asked();
+        var fields = Json.object().put("holder", holder);
+        fields.putArray("stamps").add(holder);
+        submit(asked.key(), model -> HttpWrite.create(card(model), card, fields, asked));
+    }
+
+    /** Stamps a card and sets its holder, as an administrator does, or as a caller whose policy covers the cards of {@code caller}. */
+    void stamp(String card, String stamp, String holder, @Nullable String caller) {
+        var asked = asked();
+        var fields = Json.object().put("holder", holder);
+        fields.putObject("stamps").put("$append", stamp);
+        submit(asked.key(), model -> {
+            var write = HttpWrite.update(card(model), card, fields, asked);
+            var own = Json.object();
+            own.putObject(Objects.requireNonNull(card(model).field("holder")).name())
+                    .put("$eq", caller);
+            return caller == null ? write : HttpWrite.within(write, own);
+        });
+    }
+
+    private static NounModel card(Model model) {
+        return Objects.requireNonNull(model.noun("Card"));
     }
 
     void forget(String member) {
