@@ -61,7 +61,7 @@ function merge(base, value, now) {
 
 /** Changes `row`, or creates an entity if there is none. Calls onSaved with the id. */
 export function Editor({ noun, layout, row, onSaved, onClose }) {
-  const schema = editable(layout.schema, !row);
+  const schema = editable(layout.writable ?? layout.schema, !row);
   const [base, setBase] = useState(row);
   const [first] = useState(() => row?.state ?? blank(schema, {}, null));
   const [value, setValue] = useState(first);

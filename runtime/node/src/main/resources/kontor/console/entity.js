@@ -96,7 +96,9 @@ export function Entity({ noun, id, linked }) {
     setVersion(null);
     reload();
   };
-  const edit = layout?.mayChange && now?.state ? h(Action, { label: "Edit", kind: "primary", run: async () => setEditing(await get(path)) }) : null;
+  // A row that the caller may write shows all the fields that it may write. Others' public rows usually do not.
+  const isWritable = now?.state && (layout?.writable?.required ?? []).every((field) => field in now.state);
+  const edit = layout?.mayChange && isWritable ? h(Action, { label: "Edit", kind: "primary", run: async () => setEditing(await get(path)) }) : null;
   const name = now?.state ? nameOf(now.state) : "";
   return h(
     Page,

@@ -75,7 +75,7 @@ export function RunList({ query }) {
           run.attempts,
         ],
       })),
-      empty: !data ? "Loading …" : state || rule ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
+      empty: !data ? (error ? "" : "Loading …") : state || rule ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
     }),
     pages.pager(data?.cursor),
   );

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static kontor.node.console.Find.button;
 import static kontor.node.console.Find.heading;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
@@ -134,6 +135,17 @@ class TenantPagesTest {
             assertThat(page.locator("main")).containsText(announced);
             assertThat(page.locator("main")).not().containsText(secret);
             screenshot(page, "tenant-rows");
+
+            button(page, "New Show").click();
+            assertThat(page.locator("dialog label").filter(new Locator.FilterOptions().setHasText("published")))
+                    .not()
+                    .containsText("may be empty");
+            screenshot(page, "tenant-form");
+            page.keyboard().press("Escape");
+
+            page.navigate("/#/db/Show/" + announced);
+            assertThat(page.locator(".timeline")).containsText("created");
+            assertThat(button(page, "Edit")).hasCount(0);
 
             page.navigate("/#/db/Show/" + own);
             button(page, "Edit").click();

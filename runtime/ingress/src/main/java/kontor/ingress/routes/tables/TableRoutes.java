@@ -61,7 +61,10 @@ public final class TableRoutes {
             boolean mayChange,
 
             @Schema("Whether a policy restricts the caller to some rows or fields") @Omitted @Nullable
-            Boolean restricted) {}
+            Boolean restricted,
+
+            @Schema("The JSON Schema of the fields that a policy lets the caller write") @Omitted @Nullable
+            ObjectNode writable) {}
 
     public TableRoutes(ApiContext context) {
         this.context = context;
@@ -103,7 +106,13 @@ public final class TableRoutes {
                         references,
                         writes || grants.creates(noun.name()),
                         (writes || grants.writes(noun.name())) && !noun.fact(),
-                        visible.scope().isWhole() ? null : true));
+                        visible.scope().isWhole() ? null : true,
+                        writes || !grants.writes(noun.name())
+                                ? null
+                                : JsonSchema.forApi(
+                                        grants.writable(visible.scope().stored())
+                                                .noun()
+                                                .shape())));
     }
 
     private Reply sums(Call call) {
