@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import kontor.ingress.access.Keys;
 import kontor.ingress.access.OidcClient;
+import kontor.ingress.access.SubPrefixes;
 import kontor.ingress.http.PublicPath;
 import kontor.ingress.routes.operations.HealthRoutes;
 import kontor.ingress.server.IoWatchdog;
@@ -69,6 +70,7 @@ public final class HttpPort implements AutoCloseable {
     /** Refuses (KON-1201) an address that other machines reach, if neither the settings nor the store have a key. */
     public void refuseOpenAccess(Keys keys) {
         settings.check(keys.ring().closed());
+        SubPrefixes.check(settings.access().issuers(), keys.ring());
     }
 
     void handOver(RequestHandler next) {

@@ -22,9 +22,9 @@ public record AccessSettings(
      * An issuer whose tokens all get one role of a policy, whatever they claim.
      *
      * @param subPrefix the text that policies see in front of the claim {@code sub}
-     * @param sharesAccounts whether other issuers with this prefix give each person the same {@code sub}
+     * @param accounts the {@code iss} of the issuer within which its {@code sub} is unique; usually its own
      */
-    public record Issuer(String name, JwtSettings tokens, String role, String subPrefix, boolean sharesAccounts) {}
+    public record Issuer(String name, JwtSettings tokens, String role, String subPrefix, String accounts) {}
 
     /** Creates settings without issuers for customers. */
     public AccessSettings(Roles roles, @Nullable String jwtRolesClaim, @Nullable OidcSettings oidc) {

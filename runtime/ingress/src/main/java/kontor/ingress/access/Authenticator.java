@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import kontor.ingress.Deployed;
 import kontor.ingress.IngressSettings;
 import kontor.kernel.access.Policy;
@@ -31,7 +32,7 @@ public final class Authenticator {
     private volatile @Nullable Release release;
 
     /** The roles, permissions and policies of the release that is served. */
-    private record Release(Roles roles, Policy permissions, Policies policies) {}
+    private record Release(Roles roles, Policy permissions, Policies policies, Set<String> amongCustomers) {}
 
     public Authenticator(IngressSettings settings, Keys keys, @Nullable JwtVerifier verifier, InstantSource clock) {
         this.settings = settings;
@@ -39,7 +40,7 @@ public final class Authenticator {
         this.withRoles = verifier == null || settings.access().jwtRolesClaim() == null
                 ? null
                 : new VerifiedTokens(verifier, clock);
-        this.customers = new CustomerTokens(settings.access().issuers(), clock);
+        this.customers = new CustomerTokens(settings.access().issuers(), keys, clock);
         settings.keys()
                 .forEach((name, key) ->
                         configured.put(Principal.configured(name), key.getBytes(StandardCharsets.UTF_8)));
@@ -59,7 +60,7 @@ public final class Authenticator {
         }
         var policies = new Policies(deployed.model());
         RoleWarnings.of(settings.access(), policies).forEach(LOG::warn);
-        release = new Release(roles.with(policies.roles()), next, policies);
+        release = new Release(roles.with(policies.roles()), next, policies, customers.rolesAmongCustomers(policies));
         return next;
     }
 
@@ -133,7 +134,7 @@ public final class Authenticator {
                 && token.chars().filter(character -> character == '.').count() == 2) {
             throw new KontorException(
                     Code.NOT_AUTHENTICATED,
-                    "the token has expired, or its issuer, audience or signature is not accepted here; sign in again");
+                    "the token has expired or names no account, or its issuer, audience or signature is not accepted here; sign in again");
         }
         if (found == null) {
             throw new KontorException(
@@ -160,14 +161,17 @@ public final class Authenticator {
         }
         var claim = settings.access().jwtRolesClaim();
         var token = withRoles == null ? null : withRoles.verify(text);
-        return token == null || claim == null || !token.claims().has(claim)
-                ? null
-                : new Principal(
-                        "jwt:" + token.account(),
-                        Principal.Kind.JWT,
-                        served.roles().known(token.claims().words(claim)),
-                        token.expiresAt(),
-                        token.claims().forPolicies(wanted));
+        var jwt = settings.jwt();
+        if (token == null || claim == null || jwt == null || !token.claims().has(claim)) {
+            return null;
+        }
+        var holder = new Principal(
+                "jwt:" + token.account(),
+                Principal.Kind.JWT,
+                served.roles().known(token.claims().words(claim)),
+                token.expiresAt(),
+                token.claims().forPolicies(wanted));
+        return customers.keptApart(holder, jwt.issuer(), served.amongCustomers());
     }
 
     // A session is invalid once the identity provider is removed from the configuration, or is trusted for other
@@ -175,9 +179,16 @@ public final class Authenticator {
     private @Nullable Principal storedHolder(String token) {
         var holder = keys.holder(token);
         var oidc = settings.access().oidc();
-        var orphaned =
-                holder != null && holder.kind() == Principal.Kind.PERSON && (oidc == null || !oidc.honours(token));
-        return orphaned ? null : holder;
+        if (holder == null || holder.kind() != Principal.Kind.PERSON) {
+            return holder;
+        }
+        if (oidc == null || !oidc.honours(token)) {
+            return null;
+        }
+        var served = release;
+        return served == null
+                ? holder
+                : customers.keptApart(holder, oidc.issuer().toString(), served.amongCustomers());
     }
 
     private @Nullable Principal configured(String token) {

@@ -4,13 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.policy.Policies;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Compares the roles of the configuration with those that the policies of a release declare. */
-final class RoleWarnings {
+@ApiStatus.Internal
+public final class RoleWarnings {
     private RoleWarnings() {}
 
     /** Returns a warning (KON-1136) for each role that probably does not allow what it is meant to. */
-    static List<String> of(AccessSettings settings, Policies policies) {
+    public static List<String> of(AccessSettings settings, Policies policies) {
         var warnings = new ArrayList<String>();
         for (var role : settings.roles().configured()) {
             var isDeclared = policies.roles().contains(role.name());

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.access.StoredKey.Change;
@@ -22,8 +23,13 @@ import org.jspecify.annotations.Nullable;
  *     a node
  * @param keys least recently changed first
  * @param sessions oldest first
+ * @param issuers for each prefix of the claim {@code sub} that customers have used, the issuer of their accounts
  */
-public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessions) {
+public record KeyRing(
+        boolean closed,
+        List<StoredKey> keys,
+        List<Session> sessions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> issuers) {
     public static final KeyRing EMPTY = new KeyRing(false, List.of(), List.of());
 
     public static final int MOST_KEYS = 1_000;
@@ -57,6 +63,23 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         public Session(String name, List<String> roles, String hash, Instant startedAt, Instant expiresAt) {
             this(name, roles, hash, startedAt, expiresAt, Map.of());
         }
+    }
+
+    public KeyRing {
+        // The JSON omits an empty map.
+        issuers = issuers == null ? Map.of() : issuers;
+    }
+
+    /** A ring of a store that no customer has used. */
+    public KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessions) {
+        this(closed, keys, sessions, Map.of());
+    }
+
+    /** Records the issuer whose customers use a prefix. */
+    public KeyRing withIssuer(String prefix, String issuer) {
+        var next = new TreeMap<>(issuers);
+        next.put(prefix, issuer);
+        return new KeyRing(closed, keys, sessions, next);
     }
 
     public @Nullable StoredKey key(String name) {
@@ -109,7 +132,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                         "there are " + MOST_KEYS + " active keys, which is the limit; revoke one, or use JSON Web"
                                 + " Tokens with roles"));
         return new KeyRing(
-                closed, keys.stream().filter(key -> !key.equals(oldest)).toList(), sessions);
+                closed, keys.stream().filter(key -> !key.equals(oldest)).toList(), sessions, issuers);
     }
 
     /** Gives a key a new secret. The current one works for the grace period; an earlier one ends now. */
@@ -131,7 +154,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                 .filter(session -> !Roles.isSame(session.name(), name))
                 .toList();
         if (others.size() < sessions.size()) {
-            return new KeyRing(closed, keys, others);
+            return new KeyRing(closed, keys, others, issuers);
         }
         var key = required(name);
         return key.secrets().isEmpty() ? this : with(key.with(List.of(), change));
@@ -153,12 +176,12 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
 
     private KeyRing with(StoredKey key) {
         var others = keys.stream().filter(one -> !one.name().equals(key.name()));
-        return new KeyRing(closed, Stream.concat(others, Stream.of(key)).toList(), sessions);
+        return new KeyRing(closed, Stream.concat(others, Stream.of(key)).toList(), sessions, issuers);
     }
 
     /** Returns a copy that is permanently closed. */
     public KeyRing close() {
-        return new KeyRing(true, keys, sessions);
+        return new KeyRing(true, keys, sessions, issuers);
     }
 
     /** Adds a session. Drops expired sessions, and the oldest one if the person or the ring has too many. */
@@ -179,7 +202,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
                         > MAX_CLAIM_CHARACTERS) {
             live.removeFirst();
         }
-        return new KeyRing(closed, keys, List.copyOf(live));
+        return new KeyRing(closed, keys, List.copyOf(live), issuers);
     }
 
     /** Ends the session whose token has this hash. */
@@ -187,6 +210,7 @@ public record KeyRing(boolean closed, List<StoredKey> keys, List<Session> sessio
         return new KeyRing(
                 closed,
                 keys,
-                sessions.stream().filter(one -> !one.hash().equals(hash)).toList());
+                sessions.stream().filter(one -> !one.hash().equals(hash)).toList(),
+                issuers);
     }
 }

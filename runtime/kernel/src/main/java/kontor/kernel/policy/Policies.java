@@ -76,6 +76,26 @@ public final class Policies {
         return claimedBy(role).map(ClaimedField::claim).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns the roles that tie a claim to a field or a component to which one of the given roles ties it. */
+    public Set<String> rolesSharing(String claim, Collection<String> given) {
+        var tied = given.stream().flatMap(role -> tiedTo(claim, role)).collect(Collectors.toSet());
+        return roles.stream()
+                .filter(role -> tiedTo(claim, role).anyMatch(tied::contains))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<List<String>> tiedTo(String claim, String role) {
+        return grants.stream().filter(grant -> role.equals(grant.role())).flatMap(grant -> {
+            var owner = switch (grant) {
+                case Grant.Rows rows -> rows.noun().name();
+                case Grant.Sends sends -> sends.verb().name();
+            };
+            return grant.claimed().stream()
+                    .filter(field -> field.claim().equals(claim))
+                    .map(field -> List.of(owner, field.path()));
+        });
+    }
+
     private Stream<ClaimedField> claimedBy(String role) {
         return grants.stream().filter(grant -> role.equals(grant.role())).flatMap(grant -> grant.claimed().stream());
     }

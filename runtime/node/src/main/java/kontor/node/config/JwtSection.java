@@ -9,6 +9,8 @@ import java.util.Set;
 import kontor.ingress.JwtSettings;
 import kontor.ingress.JwtSettings.Keys;
 import kontor.ingress.access.AccessSettings;
+import kontor.ingress.access.SubPrefixes;
+import kontor.kernel.access.KeyRing;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -48,23 +50,8 @@ record JwtSection(
     static List<AccessSettings.Issuer> issuers(ConfigSource source) {
         var issuers =
                 source.entries("http.issuers").stream().map(JwtSection::ofEntry).toList();
-        issuers.forEach(one -> issuers.forEach(other -> requireSeparateAccounts(one, other)));
+        SubPrefixes.check(issuers, KeyRing.EMPTY);
         return issuers;
-    }
-
-    // A sub is unique only within its issuer. Different roles do not help, because their policies may tie it to the
-    // same field.
-    private static void requireSeparateAccounts(AccessSettings.Issuer one, AccessSettings.Issuer other) {
-        if (!one.tokens().issuer().equals(other.tokens().issuer())
-                && one.subPrefix().equals(other.subPrefix())
-                && !(one.sharesAccounts() && other.sharesAccounts())) {
-            throw new KontorException(
-                    Code.INVALID_JWT_SETTINGS,
-                    "http.issuers." + one.name() + " and http.issuers." + other.name()
-                            + " may give the same sub to different people, who would then see each other's rows; give the issuer that has"
-                            + " no rows yet a sub-prefix of its own, such as \"partner:\", or set shares-accounts = true on both if they"
-                            + " give each person the same sub");
-        }
     }
 
     private static AccessSettings.Issuer ofEntry(ConfigSource entry) {
@@ -87,8 +74,13 @@ record JwtSection(
                     name
                             + " needs issuer, audience, role and one of url, keys-file and secret-file, and a name of letters, digits, - and _");
         }
+        var accounts = entry.text("same-accounts-as").strip();
         return new AccessSettings.Issuer(
-                entry.name(), settings, role, entry.text("sub-prefix").strip(), entry.flag("shares-accounts"));
+                entry.name(),
+                settings,
+                role,
+                entry.text("sub-prefix").strip(),
+                accounts.isEmpty() ? settings.issuer() : accounts);
     }
 
     private @Nullable JwtSettings settings() {

@@ -70,7 +70,7 @@ final class Withdrawals {
         if (ended > 0) {
             add(Kind.SESSION, null, ended + " of the console", Result.REVOKED, Repeats.NO);
         }
-        var next = new KeyRing(ring.closed(), keys, sessions);
+        var next = new KeyRing(ring.closed(), keys, sessions, ring.issuers());
         if (!next.equals(ring) && !own.replace(before, next)) {
             throw new IllegalStateException("the keys of the restored store were changed during the restore");
         }

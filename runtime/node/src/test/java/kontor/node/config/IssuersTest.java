@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IssuersTest {
     @TempDir
@@ -25,20 +26,28 @@ class IssuersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', ''", "'', role = guest", "sub-prefix = x, sub-prefix = x", "shares-accounts = true, ''"})
-    void twoIssuersWhoseCustomersCouldBeConfusedAreRefused(String ofFirst, String ofSecond) {
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                | ''                                                        | the same sub would see
+            ''                | role = guest                                              | the same sub would see
+            sub-prefix = "x:" | sub-prefix = "x:"                                         | the same sub would see
+            ''                | sub-prefix = shop2                                        | a word and a colon
+            ''                | sub-prefix = "b:", same-accounts-as = "https://a.example" | would not find their rows
+            """)
+    void issuersWhoseCustomersCouldBeConfusedOrLoseTheirRowsAreRefused(
+            String ofFirst, String ofSecond, String problem) {
         assertThatThrownBy(() -> load(ofFirst, ofSecond))
                 .hasFieldOrPropertyWithValue("code", "KON-1203")
-                .hasMessageContainingAll("http.issuers.a", "http.issuers.b", "sub-prefix", "shares-accounts");
+                .hasMessageContainingAll("http.issuers.b", problem);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'', sub-prefix = b-",
-        "shares-accounts = true, shares-accounts = true",
-        "'', issuer = \"https://a.example\""
-    })
-    void aPrefixSharedAccountsOrOneProviderWithTwoAudiencesAreAccepted(String ofFirst, String ofSecond) {
-        assertThatCode(() -> load(ofFirst, ofSecond)).doesNotThrowAnyException();
+    @ValueSource(
+            strings = {
+                "sub-prefix = \"b:\"",
+                "same-accounts-as = \"https://a.example\"",
+                "issuer = \"https://a.example\""
+            })
+    void aPrefixTheSameAccountsOrOneProviderWithTwoAudiencesAreAccepted(String ofSecond) {
+        assertThatCode(() -> load("", ofSecond)).doesNotThrowAnyException();
     }
 }

@@ -64,6 +64,7 @@ public final class Doctor {
             checks.add(Diagnosis.skipped("store", "businesses and data folder come first", ""));
         } else {
             checks.addAll(new StoreChecks(config, candidate, progress).examine());
+            checks.addAll(KeyChecks.customers(config, candidate.code().policies()));
         }
         if (config.site().backup() != null) {
             config.store().continuousBackup().ifPresent(backup -> checks.add(backup.examine(config.site())));
