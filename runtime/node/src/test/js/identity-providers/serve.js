@@ -1,12 +1,13 @@
 // Serves the certified oidc-provider on loopback: as it is, and with the claims that Entra ID, Okta and Keycloak document.
 // Prints its address, and ends with its standard input. The parameter login_hint names the person who signs in.
-import { generateKeyPairSync, sign } from "node:crypto";
+import { createPrivateKey, generateKeyPairSync, sign } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import Provider from "oidc-provider";
 
 const [secret, redirect] = process.argv.slice(2);
-const newKey = () => generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey;
+// A generated key object shares a lock with its generator. Node.js deadlocks if it collects that while it exports the key as a JWK.
+const newKey = () => createPrivateKey(generateKeyPairSync("rsa", { modulusLength: 2048, privateKeyEncoding: { type: "pkcs8", format: "pem" } }).privateKey);
 const key = newKey();
 const pick = (claims, ...names) => Object.fromEntries(Object.entries(claims).filter(([name]) => names.includes(name)));
 const ada = { email: "ada@example.com", email_verified: true };

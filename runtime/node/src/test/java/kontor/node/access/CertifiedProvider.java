@@ -10,7 +10,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import kontor.node.Npm;
+import kontor.node.Patience;
 import kontor.testkit.tools.TestTools;
 
 /** npm's {@code oidc-provider} in a process of its own, with the issuers of {@code serve.js}. */
@@ -32,10 +35,20 @@ final class CertifiedProvider implements AutoCloseable {
                 .directory(folder.toFile())
                 .redirectError(log.toFile())
                 .start();
+        // The end of the process ends the reading, so a provider that hangs fails this test instead of holding up the
+        // whole run.
+        var started =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, Patience.USUAL.toSeconds(), TimeUnit.SECONDS);
+        var _ = started.thenAccept(inTime -> {
+            if (!inTime) {
+                process.destroyForcibly();
+            }
+        });
         var address = process.inputReader()
                 .lines()
                 .filter(line -> line.startsWith("http"))
                 .findFirst();
+        started.complete(true);
         assertThat(address).as(Files.readString(log)).isPresent();
         url = address.orElseThrow();
     }
