@@ -53,6 +53,13 @@ final class SharedSettings {
             own.put("sql." + name + ".url", hashed(source.url().toString()));
             own.put("sql." + name + ".keep", source.keep().toString());
         });
+        // The store records a prefix only at its first use, and would then refuse the customers of one of the nodes.
+        for (var issuer : config.http().access().issuers()) {
+            var prefix = "\"" + issuer.subPrefix() + "\"";
+            var harm = "customers would not find their rows";
+            require("http.issuers.*.sub-prefix of " + issuer.accounts(), prefix, harm);
+            require("http.issuers.*.issuer with the sub-prefix " + prefix, issuer.accounts(), harm);
+        }
         own.put("settings", hashed(config.provisions().settings().fingerprint()));
     }
 

@@ -37,6 +37,24 @@ class SharedSettingsTest {
                 .hasMessageContaining("kontor.sql.books.table is other on this node and kontor_steps on a:1");
     }
 
+    private static String issuer(String name, String prefix) {
+        return """
+                kontor.http.issuers.%1$s { issuer = "https://%1$s.example", audience = shop, url = "https://%1$s.example/keys", role = buyer, sub-prefix = "%2$s" }
+                """.formatted(name, prefix);
+    }
+
+    @Test
+    void aNodeMayAddAnIssuerButNotGiveOneAnotherPrefixOrItsPrefixToAnother() throws IOException {
+        var running = running(issuer("a", ""));
+
+        assertThat(node(issuer("a", "") + issuer("b", "b:")).compare(running)).isEmpty();
+        for (var joining : List.of(node(issuer("a", "a:")), node(issuer("b", "")))) {
+            assertThatThrownBy(() -> joining.compare(running))
+                    .hasFieldOrPropertyWithValue("code", "KON-1210")
+                    .hasMessageContainingAll("sub-prefix", "https://a.example");
+        }
+    }
+
     @Test
     void aSettingThatCanChangeNodeByNodeIsNamedWithoutItsValue() throws IOException {
         var warnings = node(BOOKS.replace("one", "two") + "kontor.settings.vat = 0.19")

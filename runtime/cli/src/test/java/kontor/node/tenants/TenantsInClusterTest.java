@@ -5,6 +5,7 @@ import static kontor.node.policy.Ticketing.where;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -46,13 +47,15 @@ class TenantsInClusterTest {
     }
 
     private Ticketing start(String name, Sources sources, String store, int port, int seed) throws IOException {
+        var secret = Files.writeString(folder.resolve("secret"), "9f2c41d87be05a36c1e8704fd3b96a25");
         return new Ticketing(folder.resolve(name), sources, """
                 %s
                 kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
+                kontor.http.issuers.shop { issuer = "https://login.example/", audience = shop, secret-file = "%s", role = buyer }
                 kontor.personal.keys = "%s"
                 kontor.files.place = "%s"
                 """.formatted(
-                        store, port, seed, folder.resolve("keys"), folder.resolve("files")));
+                        store, port, seed, secret, folder.resolve("keys"), folder.resolve("files")));
     }
 
     private void followsTheOtherNode(String store) throws IOException {

@@ -37,25 +37,37 @@ public final class SubPrefixes {
             if (!prefix.equals(own) && accounts.equals(issuer.accounts())) {
                 throw refusal(
                         issuer,
-                        ", but the customers of %s have \"%s\", and would not find their rows under another; use that prefix"
-                                .formatted(accounts, prefix));
+                        ", but the customers of " + accounts + " have " + described(prefix)
+                                + ", and would not find their rows; "
+                                + (prefix.isEmpty() ? "remove sub-prefix" : "use that one"));
             }
         });
         var owner = ring.issuers().getOrDefault(own, issuer.accounts());
         if (!owner.equals(issuer.accounts())) {
             throw refusal(
                     issuer,
-                    (", as the customers of %s have, so two people with the same sub would see each other's rows; give the newer issuer a"
-                                    + " sub-prefix of its own, such as \"partner:\", or set same-accounts-as = \"%<s\" if both give each person"
-                                    + " the same sub")
-                            .formatted(owner));
+                    ", like the customers of " + owner
+                            + ", so two people with the same sub would see each other's rows; "
+                            + remedy(issuer, owner));
         }
         return ring.withIssuer(own, owner);
+    }
+
+    private static String remedy(Issuer issuer, String owner) {
+        var setting = "same-accounts-as = \"" + owner + "\"";
+        return issuer.accounts().equals(issuer.tokens().issuer())
+                ? "give the newer issuer a sub-prefix of its own, such as \"partner:\", or set " + setting
+                        + " if both give each person the same sub"
+                : "it names " + issuer.accounts() + " as having the same accounts, but that must be exactly " + setting;
+    }
+
+    private static String described(String prefix) {
+        return prefix.isEmpty() ? "no sub-prefix" : "the sub-prefix \"" + prefix + "\"";
     }
 
     private static KontorException refusal(Issuer issuer, String problem) {
         return new KontorException(
                 Code.INVALID_JWT_SETTINGS,
-                "http.issuers." + issuer.name() + " has the sub-prefix \"" + issuer.subPrefix() + "\"" + problem);
+                "http.issuers." + issuer.name() + " has " + described(issuer.subPrefix()) + problem);
     }
 }

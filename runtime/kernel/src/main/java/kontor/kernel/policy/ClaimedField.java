@@ -60,7 +60,7 @@ record ClaimedField(String path, Shape shape, String claim) {
                     Code.DENIED_BY_POLICY,
                     pointer,
                     "'" + path + "' is set from the claim '" + claim
-                            + "', which this caller lacks; ask an administrator for it");
+                            + "', which this caller lacks, or which does not count from its provider; see GET /auth/me and docs/policies.md#claims");
         }
         if (given.isNull() && values.size() > 1) {
             throw Refusal.at(

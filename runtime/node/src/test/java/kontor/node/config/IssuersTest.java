@@ -30,6 +30,7 @@ class IssuersTest {
             ''                | ''                                                        | the same sub would see
             ''                | role = guest                                              | the same sub would see
             sub-prefix = "x:" | sub-prefix = "x:"                                         | the same sub would see
+            ''                | same-accounts-as = "https://a.example/"                   | must be exactly
             ''                | sub-prefix = shop2                                        | a word and a colon
             ''                | sub-prefix = "b:", same-accounts-as = "https://a.example" | would not find their rows
             """)
