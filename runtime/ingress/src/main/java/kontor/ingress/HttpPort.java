@@ -67,8 +67,11 @@ public final class HttpPort implements AutoCloseable {
         }
     }
 
-    /** Refuses (KON-1201) an address that other machines reach, if neither the settings nor the store have a key. */
-    public void refuseOpenAccess(Keys keys) {
+    /**
+     * Refuses an address that other machines reach if neither the settings nor the store have a key (KON-1201), and issuers whose
+     * customers could see the rows of earlier ones (KON-1203).
+     */
+    public void refuseUnsafeAccess(Keys keys) {
         settings.check(keys.ring().closed());
         SubPrefixes.check(settings.access().issuers(), keys.ring());
     }

@@ -268,7 +268,7 @@ public final class Ingress implements AutoCloseable {
             NodeMeters meters,
             Keys keys,
             @Nullable TaskSignatures signatures) {
-        port.refuseOpenAccess(keys);
+        port.refuseUnsafeAccess(keys);
         var ingress = new Ingress(port, deployed, gateway, store, clock, embedder, meters, keys, signatures);
         ingress.sampler.start();
         port.handOver(ingress.handler);

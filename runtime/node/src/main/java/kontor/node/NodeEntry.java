@@ -56,7 +56,7 @@ final class NodeEntry implements AutoCloseable {
 
     /** Returns when the node is a member of its cluster. May be repeated. */
     void admit(JournalStore store, Identity identity, Keys keys) {
-        port.refuseOpenAccess(keys);
+        port.refuseUnsafeAccess(keys);
         joining.clock().start(store::serverTime);
         var data = Ids.hash(Timelines.storeOf(store.plain()), identity.owner());
         joining.announce(DATA, data);

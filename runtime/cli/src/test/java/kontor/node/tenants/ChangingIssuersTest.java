@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import kontor.node.access.IdentityProvider;
 import kontor.node.change.Sources;
 import kontor.node.policy.Ticketing;
@@ -31,8 +32,12 @@ class ChangingIssuersTest {
     }
 
     private static List<String> bookings(Ticketing site, IdentityProvider provider, String... roles) {
+        return bookingsOf("42", site, provider, roles);
+    }
+
+    private static List<String> bookingsOf(String sub, Ticketing site, IdentityProvider provider, String... roles) {
         return site.root()
-                .with(provider.jwt("42", Map.of("roles", List.of(roles))))
+                .with(provider.jwt(sub, Map.of("roles", List.of(roles))))
                 .get("/db/Booking")
                 .each("id");
     }
@@ -64,6 +69,31 @@ class ChangingIssuersTest {
             try (var site =
                     new Ticketing(folder, SOURCES, issuer(other, "same-accounts-as = \"" + first.url() + "\""))) {
                 assertThat(bookings(site, other)).containsExactly("bought");
+            }
+        }
+    }
+
+    @Test
+    void aLaterIssuerGetsNoPrefixWithWhichTheSubOfAnEarlierCustomerMayBegin() throws IOException {
+        try (var first = new IdentityProvider();
+                var later = new IdentityProvider()) {
+            try (var site = new Ticketing(folder, SOURCES, issuer(first, ""))) {
+                site.create("Booking", "{'id':'early','buyer':'apple:42','organiser':'jazz','show':'s','seats':1}");
+                site.create("Booking", "{'id':'late','buyer':'_apple:42','organiser':'jazz','show':'s','seats':1}");
+
+                assertThat(bookingsOf("apple:42", site, first)).containsExactly("early");
+                assertThat(bookingsOf("_apple:42", site, first)).isEmpty();
+            }
+            UnaryOperator<String> both = prefix -> issuer(first, "")
+                    + issuer(later, "sub-prefix = \"" + prefix + "\"").replace("issuers.shop", "issuers.apple");
+
+            assertThatThrownBy(() -> new Ticketing(folder, SOURCES, both.apply("apple:")).close())
+                    .hasFieldOrPropertyWithValue("code", "KON-1203")
+                    .hasMessageContaining("use the reserved prefix \"_apple:\"");
+
+            try (var site = new Ticketing(folder, SOURCES, both.apply("_apple:"))) {
+                assertThat(bookings(site, later)).containsExactly("late");
+                assertThat(bookingsOf("apple:42", site, first)).containsExactly("early");
             }
         }
     }

@@ -88,16 +88,21 @@ final class CustomerTokens {
         // An empty sub must stay without rows, and some issuers let people choose one that begins with another issuer's
         // prefix.
         return values.stream()
-                .filter(value -> !value.isEmpty() && !(issuer.subPrefix().isEmpty() && hasPrefix(value)))
+                .filter(value -> !value.isEmpty() && !passesForAnother(issuer, value))
                 .map(issuer.subPrefix()::concat)
                 .toList();
     }
 
-    private boolean hasPrefix(String value) {
-        var prefix = value.substring(0, value.indexOf(':') + 1);
-        return !prefix.isEmpty()
-                && (keys.ring().issuers().containsKey(prefix)
-                        || issuers.keySet().stream()
-                                .anyMatch(issuer -> issuer.subPrefix().equals(prefix)));
+    private boolean passesForAnother(Issuer issuer, String sub) {
+        var beginning = SubPrefixes.beginning(sub);
+        if (!issuer.subPrefix().isEmpty() || beginning.isEmpty()) {
+            return false;
+        }
+        var configured = List.copyOf(issuers.keySet());
+        if (!SubPrefixes.hasLookalikes(keys.ring()) && !SubPrefixes.isTaken(beginning, configured, keys.ring())) {
+            var _ = keys.change(ring -> SubPrefixes.withLookalikes(issuer, configured, ring));
+        }
+        // The change may have read a prefix that another node has just recorded.
+        return SubPrefixes.isTaken(beginning, configured, keys.ring());
     }
 }

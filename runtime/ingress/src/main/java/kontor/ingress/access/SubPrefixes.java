@@ -17,14 +17,47 @@ public final class SubPrefixes {
     /** With its only colon at the end, no prefix begins with another. */
     private static final Pattern PREFIX = Pattern.compile("([\\w.-]+:)?");
 
+    /** Under this key, which is no prefix, the ring records that the issuer without a prefix has a customer such as {@code a:1}. */
+    private static final String LOOKALIKES = ":";
+
+    /** A prefix that begins with this character is reserved before its first use, so no row can hold it yet. */
+    private static final String RESERVED = "_";
+
     private SubPrefixes() {}
+
+    /** Returns the beginning of a {@code sub} that could be a prefix; empty if it has none. */
+    static String beginning(String sub) {
+        var beginning = sub.substring(0, sub.indexOf(':') + 1);
+        return PREFIX.matcher(beginning).matches() ? beginning : "";
+    }
+
+    /** Whether the beginning of a {@code sub} belongs to another issuer than the one without a prefix. */
+    static boolean isTaken(String beginning, List<Issuer> issuers, KeyRing ring) {
+        return beginning.startsWith(RESERVED)
+                || ring.issuers().containsKey(beginning)
+                || issuers.stream().map(Issuer::subPrefix).anyMatch(beginning::equals);
+    }
+
+    static boolean hasLookalikes(KeyRing ring) {
+        return ring.issuers().containsKey(LOOKALIKES);
+    }
+
+    /** Returns the ring in which only the configured prefixes and the reserved ones can still be used. */
+    static KeyRing withLookalikes(Issuer owner, List<Issuer> issuers, KeyRing ring) {
+        return claimAll(issuers, ring).withIssuer(LOOKALIKES, owner.accounts());
+    }
 
     /** Refuses (KON-1203) issuers whose customers could be confused with each other, or with those that a store already has. */
     public static void check(List<Issuer> issuers, KeyRing ring) {
+        var _ = claimAll(issuers, ring);
+    }
+
+    private static KeyRing claimAll(List<Issuer> issuers, KeyRing ring) {
         var known = ring;
         for (var issuer : issuers) {
             known = claim(issuer, known);
         }
+        return known;
     }
 
     /** Returns the ring with an issuer's prefix. Refused like {@link #check}. */
@@ -34,7 +67,7 @@ public final class SubPrefixes {
             throw refusal(issuer, "; expected a word and a colon, such as \"apple:\"");
         }
         ring.issuers().forEach((prefix, accounts) -> {
-            if (!prefix.equals(own) && accounts.equals(issuer.accounts())) {
+            if (!prefix.equals(own) && !prefix.equals(LOOKALIKES) && accounts.equals(issuer.accounts())) {
                 throw refusal(
                         issuer,
                         ", but the customers of " + accounts + " have " + described(prefix)
@@ -42,6 +75,13 @@ public final class SubPrefixes {
                                 + (prefix.isEmpty() ? "remove sub-prefix" : "use that one"));
             }
         });
+        if (hasLookalikes(ring) && !ring.issuers().containsKey(own) && !own.startsWith(RESERVED)) {
+            throw refusal(
+                    issuer,
+                    ", but some customers of " + ring.issuers().get(LOOKALIKES)
+                            + " have a sub with a colon, which may begin in the same way; use the reserved prefix \""
+                            + RESERVED + own + "\"");
+        }
         var owner = ring.issuers().getOrDefault(own, issuer.accounts());
         if (!owner.equals(issuer.accounts())) {
             throw refusal(

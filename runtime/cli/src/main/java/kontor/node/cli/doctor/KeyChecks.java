@@ -34,6 +34,9 @@ final class KeyChecks {
                 // Other failures are reported by the check of the store.
                 if (Code.INVALID_JWT_SETTINGS.is(e.code())) {
                     found.add(Diagnosis.failed("issuers", e.toString(), ""));
+                } else if (Code.FOLDER_IN_USE.is(e.code())) {
+                    found.add(Diagnosis.skipped(
+                            "issuers", "a node has the store", "a node compares the issuers when it starts"));
                 }
             }
         }
