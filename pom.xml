@@ -22,6 +22,7 @@
     <module>runtime/vocabulary</module>
     <module>runtime/sdk</module>
     <module>runtime/client</module>
+    <module>runtime/spring-boot-starter</module>
     <module>runtime/kernel</module>
     <module>runtime/files</module>
     <module>runtime/tables</module>
@@ -130,6 +131,7 @@
     <slack.version>1.51.0</slack.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <postgresql.version>42.7.15</postgresql.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
@@ -235,6 +237,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

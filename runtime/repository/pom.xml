@@ -47,6 +47,10 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
+      <artifactId>kontor-spring-boot-starter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
       <artifactId>kontor-testkit</artifactId>
     </dependency>
   </dependencies>

@@ -16,13 +16,12 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>kontor</groupId>
-      <artifactId>kontor-client</artifactId>
+      <artifactId>kontor-spring-boot-starter</artifactId>
     </dependency>
     <!-- The business's records and its $. -->
     <dependency>
@@ -32,6 +31,11 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
+      <version>${spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
       <version>${spring-boot.version}</version>
     </dependency>
   </dependencies>

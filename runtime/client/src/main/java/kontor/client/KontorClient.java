@@ -167,6 +167,19 @@ public final class KontorClient implements AutoCloseable {
                 .answer();
     }
 
+    // --- health
+
+    /**
+     * Returns if a node is ready for messages and accepts this client's credential. Otherwise it throws {@link CallFailedException}, at the
+     * latest after the timeout.
+     */
+    public void checkHealth(Duration timeout) {
+        var impatient = new Nodes(nodes.http(), nodes.addresses(), nodes.current(), nodes.key(), timeout.dividedBy(2));
+        for (var path : List.of("/health/ready", "/auth/me")) {
+            var _ = new Attempts(impatient, new Request("the health check", path, null, null, false)).answer();
+        }
+    }
+
     // --- entities
 
     /** Returns an entity. Fails with the status 404 if there is none, and 410 if it was deleted. */

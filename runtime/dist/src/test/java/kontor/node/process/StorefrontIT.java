@@ -84,6 +84,12 @@ class StorefrontIT {
                         () -> root.get("/db/Order/count").json().path("count").asInt() == CUSTOMERS * CARTS);
                 assertThat(shop.get("/orders/cart-0-0").text()).contains("\"total\":29.90");
                 assertThat(shop.get("/orders/none").status()).isEqualTo(404);
+
+                assertThat(shop.get("/actuator/health").at("/components/kontor/status"))
+                        .isEqualTo("UP");
+                root.post("/keys/shop/revoke", "{}");
+                assertThat(shop.get("/actuator/health").at("/components/kontor/status"))
+                        .isEqualTo("DOWN");
             } finally {
                 application.destroyForcibly().waitFor();
             }
