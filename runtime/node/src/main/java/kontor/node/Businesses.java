@@ -117,12 +117,19 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
                     .map(ServiceLoader.Provider::type)
                     .filter(type -> !classes.contains(type))
                     .forEach(classes::add);
+            if (loader instanceof ReleaseClassLoader release) {
+                for (var name : release.files().sources().unlistedBusinesses()) {
+                    classes.add(Class.forName(name, false, loader).asSubclass(Business.class));
+                }
+            }
+        } catch (ClassNotFoundException e) {
+            throw notLoaded("a business", e);
         } catch (ServiceConfigurationError | LinkageError e) {
             throw e instanceof ServiceConfigurationError && absentClass(e) == null
                     ? wronglyListed(e)
                     : notLoaded("a business", e);
         }
-        return new Businesses(List.copyOf(classes), loader);
+        return new Businesses(classes.stream().distinct().toList(), loader);
     }
 
     private static KontorException wronglyListed(Error failure) {

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import kontor.node.jars.JarCopy;
 import kontor.node.jars.JarLayout;
+import kontor.node.jars.KotlinBusinesses;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files of a release's jars, which stay open. The first jar that has a file wins. */
@@ -21,6 +23,8 @@ final class ClassSources implements Closeable {
     private static final int VERSION_OFFSET = 6;
 
     private final List<Place> places = new ArrayList<>();
+
+    private final List<String> unlisted = new ArrayList<>();
 
     /** The oldest class file version among the businesses and vocabularies. */
     private int ownVersion = Integer.MAX_VALUE;
@@ -47,7 +51,9 @@ final class ClassSources implements Closeable {
             var declared = new ArrayList<String>();
             for (var copy : copies) {
                 var jar = new JarFile(copy.file().toFile(), true, ZipFile.OPEN_READ, Runtime.version());
-                var names = JarLayout.declared(jar).stream()
+                var inKotlin = KotlinBusinesses.in(jar);
+                unlisted.addAll(inKotlin);
+                var names = Stream.concat(JarLayout.declared(jar).stream(), inKotlin.stream())
                         .filter(name -> !name.startsWith("kontor.sdk."))
                         .toList();
                 places.add(new Place(copy.file().toUri().toURL(), jar, !names.isEmpty()));
@@ -61,6 +67,11 @@ final class ClassSources implements Closeable {
             close();
             throw e;
         }
+    }
+
+    /** Returns the names of the businesses that no service file lists, because they are written in Kotlin. */
+    List<String> unlistedBusinesses() {
+        return unlisted;
     }
 
     URL[] urls() {

@@ -29,11 +29,17 @@ final class NewCommand extends BaseCommand {
     @Option(names = "--gradle", description = "Create a project for Gradle 9.1 or newer, instead of Maven.")
     private boolean gradle;
 
+    @Option(names = "--kotlin", description = "Write the rules and tests in Kotlin. The nouns stay in Java.")
+    private boolean kotlin;
+
     @Override
     int execute() {
+        if (kotlin && gradle) {
+            throw usage("--kotlin creates a Maven project, and does not go with --gradle");
+        }
         try {
             var tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
-            var type = Template.write(folder, pack, tool);
+            var type = Template.write(folder, pack, tool, kotlin ? Template.Language.KOTLIN : Template.Language.JAVA);
             if (tool == BuildTool.MAVEN) {
                 dropOutdatedLibraries();
             }

@@ -50,13 +50,13 @@ record CompilerSettings(List<String> options, List<String> processors) {
         return plugin == null ? null : (Xpp3Dom) plugin.getConfiguration();
     }
 
-    private static @Nullable String value(
+    static @Nullable String value(
             @Nullable Xpp3Dom configuration, String name, Properties properties, String property) {
         var child = configuration == null ? null : configuration.getChild(name);
         return child == null ? properties.getProperty(property) : child.getValue();
     }
 
-    private static Stream<Xpp3Dom> children(@Nullable Xpp3Dom configuration, String name) {
+    static Stream<Xpp3Dom> children(@Nullable Xpp3Dom configuration, String name) {
         var child = configuration == null ? null : configuration.getChild(name);
         return child == null ? Stream.of() : Stream.of(child.getChildren());
     }

@@ -157,6 +157,7 @@ public final class DevSession implements AutoCloseable {
             files = new WatchedFiles(Stream.of(
                             read.buildFiles().stream(),
                             read.sources().stream(),
+                            read.kotlinSources().stream(),
                             read.resources().stream().map(Project.Resources::folder))
                     .flatMap(paths -> paths)
                     .toList());

@@ -122,7 +122,8 @@ final class GradleReader {
                 paths(described.path("classPath")),
                 paths(described.path("processors")),
                 described.path("options").valueStream().map(JsonNode::asText).toList(),
-                paths(described.path("libraries")));
+                paths(described.path("libraries")),
+                null);
     }
 
     private static List<Path> paths(JsonNode texts) {

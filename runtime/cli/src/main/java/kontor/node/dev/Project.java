@@ -2,6 +2,7 @@ package kontor.node.dev;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A project as its build file describes it.
@@ -14,6 +15,7 @@ import java.util.List;
  * @param processorPath the jars of annotation processors
  * @param options additional compiler options
  * @param libraries the jars that it needs at run time, in addition to the node's own
+ * @param kotlin null if the project has no Kotlin compiler
  */
 record Project(
         Path folder,
@@ -23,7 +25,13 @@ record Project(
         List<Path> compileClassPath,
         List<Path> processorPath,
         List<String> options,
-        List<Path> libraries) {
+        List<Path> libraries,
+        @Nullable KotlinSettings kotlin) {
+    /** Returns the folders of Kotlin sources, or the usual one if the build file names none. */
+    List<Path> kotlinSources() {
+        return kotlin == null ? List.of(folder.resolve(KotlinSettings.SOURCES)) : kotlin.sources();
+    }
+
     /**
      * A folder whose files are copied next to the classes.
      *

@@ -16,6 +16,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
 import org.apache.maven.model.Model;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.model.Resource;
 import org.eclipse.aether.RepositoryException;
 import org.eclipse.aether.artifact.Artifact;
@@ -83,6 +84,7 @@ final class ProjectReader {
         var model = response.getEffectiveModel();
         var descriptor = response.toArtifactDescriptorResult(model);
         var settings = CompilerSettings.of(model);
+        var kotlin = KotlinSettings.plugin(model);
         return new Project(
                 folder,
                 poms(),
@@ -93,7 +95,8 @@ final class ProjectReader {
                 files(compileTime(descriptor)),
                 files(processors(settings.processors(), descriptor)),
                 settings.options(),
-                files(runTime(descriptor)));
+                files(runTime(descriptor)),
+                kotlin == null ? null : KotlinSettings.of(model, kotlin, folder, files(compiler(kotlin, descriptor))));
     }
 
     private List<Path> poms() {
@@ -130,6 +133,10 @@ final class ProjectReader {
             dependencies.add(new Dependency(new DefaultArtifact(coordinate), JavaScopes.RUNTIME));
         }
         return resolve(dependencies, project, JavaScopes.RUNTIME);
+    }
+
+    private List<Artifact> compiler(Plugin kotlin, ArtifactDescriptorResult project) throws RepositoryException {
+        return processors(List.of(KotlinSettings.coordinatesOfCompiler(kotlin)), project);
     }
 
     private List<Artifact> resolve(List<Dependency> dependencies, ArtifactDescriptorResult project, String classPath)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.ForwardingJavaFileManager;
@@ -29,6 +30,7 @@ final class SourceCompiler implements AutoCloseable {
     private final Project project;
     private final StandardJavaFileManager files;
     private final ProcessorLoader processors;
+    private final KotlinCompiler kotlin;
 
     /**
      * A compiler diagnostic.
@@ -42,6 +44,7 @@ final class SourceCompiler implements AutoCloseable {
     SourceCompiler(Project project) {
         this.javac = compiler();
         this.project = project;
+        this.kotlin = new KotlinCompiler(project);
         this.files = javac.getStandardFileManager(null, Locale.ENGLISH, StandardCharsets.UTF_8);
         this.processors = new ProcessorLoader(project.processorPath());
         try {
@@ -67,8 +70,19 @@ final class SourceCompiler implements AutoCloseable {
 
     /** Compiles all sources, including generated ones, into a folder. */
     List<Remark> compile(Path classes) throws IOException {
-        var sources = sources();
+        var remarks = compileJava(classes);
+        return remarks.stream().anyMatch(Remark::error)
+                ? remarks
+                : Stream.concat(remarks.stream(), kotlin.compile(classes).stream())
+                        .toList();
+    }
+
+    private List<Remark> compileJava(Path classes) throws IOException {
+        var sources = sources(project.sources(), ".java");
         if (sources.isEmpty()) {
+            if (!sources(project.kotlinSources(), ".kt").isEmpty()) {
+                return List.of();
+            }
             var folder = project.sources().stream().findFirst().orElse(project.folder());
             return List.of(new Remark(true, place(folder) + ": there is no Java in this folder"));
         }
@@ -102,12 +116,12 @@ final class SourceCompiler implements AutoCloseable {
         };
     }
 
-    private List<Path> sources() throws IOException {
+    static List<Path> sources(List<Path> folders, String extension) throws IOException {
         var sources = new ArrayList<Path>();
-        for (var folder : project.sources()) {
+        for (var folder : folders) {
             if (Files.isDirectory(folder)) {
                 try (var found = Files.walk(folder)) {
-                    found.filter(file -> file.toString().endsWith(".java")).forEach(sources::add);
+                    found.filter(file -> file.toString().endsWith(extension)).forEach(sources::add);
                 }
             }
         }
@@ -136,6 +150,7 @@ final class SourceCompiler implements AutoCloseable {
         try {
             files.close();
             processors.dispose();
+            kotlin.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -27,7 +27,16 @@ public final class Template {
     private final ProjectNames names;
     private final BuildTool tool;
 
-    private Template(Installation installation, ProjectNames names, BuildTool tool) {
+    private final Language language;
+
+    /** The language of the rules and tests. */
+    public enum Language {
+        JAVA,
+        KOTLIN
+    }
+
+    private Template(Installation installation, ProjectNames names, BuildTool tool, Language language) {
+        this.language = language;
         this.installation = installation;
         this.names = names;
         this.tool = tool;
@@ -45,12 +54,18 @@ public final class Template {
      * unsuitable.
      */
     public static String write(Path folder, @Nullable String pack, BuildTool tool) throws IOException {
+        return write(folder, pack, tool, Language.JAVA);
+    }
+
+    /** Like {@link #write(Path, String, BuildTool)}. Kotlin needs Maven. */
+    public static String write(Path folder, @Nullable String pack, BuildTool tool, Language language)
+            throws IOException {
         var project = folder.toAbsolutePath().normalize();
         var installation = Installation.find();
         var name = project.getFileName();
         var names = ProjectNames.of(name == null ? "" : name.toString(), pack);
         refuseFiles(project);
-        new Template(installation, names, tool).writeTo(project);
+        new Template(installation, names, tool, language).writeTo(project);
         Installation.noteIn(project);
         return names.pack() + "." + names.type();
     }
@@ -93,6 +108,9 @@ public final class Template {
             files.put("build.gradle", "build.gradle");
             files.put("settings.gradle", "settings.gradle");
             files.put("README.md", "README-gradle.md");
+        } else if (language == Language.KOTLIN) {
+            files.put("pom.xml", "pom-kotlin.xml");
+            files.put("README.md", "README-kotlin.md");
         } else {
             files.put("pom.xml", "pom.xml");
             files.put("README.md", "README.md");
@@ -100,18 +118,28 @@ public final class Template {
         files.put(".gitignore", "gitignore");
         files.put(main + "package-info.java", "package-info.java");
         files.put(main + "Order.java", "Order.java");
-        files.put(main + names.type() + ".java", "MyTemplate.java");
-        files.put(test + names.type() + "Test.java", "MyTemplateTest.java");
+        if (language == Language.KOTLIN) {
+            files.put(main.replaceFirst("java", "kotlin") + names.type() + ".kt", "MyTemplate.kt");
+            files.put(test.replaceFirst("java", "kotlin") + names.type() + "Test.kt", "MyTemplateTest.kt");
+        } else {
+            files.put(main + names.type() + ".java", "MyTemplate.java");
+            files.put(test + names.type() + "Test.java", "MyTemplateTest.java");
+        }
         files.put(test + "Main.java", "Main.java");
         return files;
     }
 
     private String text(String template) throws IOException {
         return read(template)
-                .replace("my.template", names.pack())
+                .replace("my.template", template.endsWith(".kt") ? inKotlin(names.pack()) : names.pack())
                 .replace("my-template", names.artifact())
                 .replace("MyTemplate", names.type())
                 .replace("0.0.0-template", version());
+    }
+
+    // These are keywords only in Kotlin; "in" begins the packages of an Indian domain.
+    private static String inKotlin(String pack) {
+        return pack.replaceAll("\\b(as|fun|in|is|object|typealias|typeof|val|var|when)\\b", "`$1`");
     }
 
     private static String read(String template) throws IOException {

@@ -105,6 +105,10 @@ final class Bodies {
             if (call.name().equalsString("requireNonNull")) {
                 return arguments.isEmpty() ? Operands.UNKNOWN : arguments.getFirst();
             }
+            // Kotlin checks the parameters of a function for null.
+            if (call.owner().name().equalsString("kotlin/jvm/internal/Intrinsics")) {
+                return Operands.UNKNOWN;
+            }
             for (int i = 0; i < arguments.size(); i++) {
                 var value = arguments.get(i);
                 if (value instanceof Made || value instanceof Argument) {

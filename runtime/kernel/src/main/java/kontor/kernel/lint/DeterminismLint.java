@@ -68,6 +68,7 @@ public final class DeterminismLint {
                             found(
                                     "changes the static field " + field.name().stringValue(),
                                     "keep it in an entity: every run and every node sees the same value there");
+                        case FieldInstruction field -> read(field);
                         case MonitorInstruction _ -> found(ForbiddenCall.LOCK.what(), ForbiddenCall.LOCK.instead());
                         default -> {
                             // Deterministic.
@@ -84,6 +85,14 @@ public final class DeterminismLint {
                                 "use a List, a LinkedHashMap, a TreeMap, or sort it first");
                     }
                 }));
+    }
+
+    private void read(FieldInstruction field) {
+        var forbidden = ForbiddenCall.ofField(
+                field.owner().asInternalName(), field.name().stringValue());
+        if (forbidden != null) {
+            found(forbidden.what() + " (Random." + field.name() + ")", forbidden.instead());
+        }
     }
 
     private void call(InvokeInstruction call) {

@@ -44,6 +44,9 @@ record ForbiddenCall(String what, String instead) {
 
     /** Classifies a call; returns null if it is allowed. */
     static @Nullable ForbiddenCall of(String owner, String name, String descriptor) {
+        if (owner.startsWith("kotlin")) {
+            return ofKotlin(owner, name, descriptor);
+        }
         if (readsClock(owner, name, descriptor)) {
             return CLOCK;
         }
@@ -59,6 +62,22 @@ record ForbiddenCall(String what, String instead) {
             return LOCK;
         }
         return startsThreads(owner, name) ? THREADS : null;
+    }
+
+    /** Classifies the read of a static field. Kotlin's inlined {@code random()} functions pass on its generator, and call none. */
+    static @Nullable ForbiddenCall ofField(String owner, String name) {
+        return owner.equals("kotlin/random/Random") && name.equals("Default") ? RANDOMNESS : null;
+    }
+
+    private static @Nullable ForbiddenCall ofKotlin(String owner, String name, String descriptor) {
+        return switch (owner) {
+            case "kotlin/time/Clock$System", "kotlinx/datetime/Clock$System", "kotlin/time/TimeSource$Monotonic" ->
+                CLOCK;
+            case "kotlin/uuid/Uuid$Companion" -> name.matches("random|generateV[47].*") ? RANDOMNESS : null;
+            case "kotlin/concurrent/ThreadsKt", "kotlin/concurrent/TimersKt", "kotlinx/coroutines/BuildersKt" ->
+                THREADS;
+            default -> name.matches("shuffled?") && !descriptor.contains("Random;") ? RANDOMNESS : null;
+        };
     }
 
     private static boolean readsClock(String owner, String name, String descriptor) {

@@ -243,6 +243,7 @@ public final class Json {
 
     private static JsonMapper withForeignCode(JsonMapper mapper) {
         mapper.registerModule(ForeignCode.trees(mapper)).setAnnotationIntrospector(new ForeignAnnotations(mapper));
+        mapper.registerModule(new DataClassJson());
         return mapper;
     }
 

@@ -43,6 +43,12 @@ public final class JarLayout {
         return classes;
     }
 
+    /** Whether a jar has a list of businesses that the annotation processor has not written. */
+    static boolean hasAuthorsList(ZipFile jar) throws IOException {
+        var list = SERVICES + Business.class.getName();
+        return jar.getEntry(list) != null && !text(jar, list).startsWith("# Written by Kontor's annotation processor.");
+    }
+
     static boolean isLibrary(ZipEntry entry) {
         return LIBRARY.matcher(entry.getName()).matches();
     }

@@ -1,6 +1,7 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.Limits;
+import kontor.kernel.model.DataClass;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
@@ -168,6 +170,10 @@ public final class StepResults {
             case Object[] all
             when back instanceof Object[] others -> lostClass(Arrays.asList(all), Arrays.asList(others));
             case Record record when back.getClass() == record.getClass() -> lostComponent(record, back);
+            case Object data
+            when back.getClass() == data.getClass() && DataClass.of(data.getClass()) instanceof DataClass type ->
+                first(type.components().stream()
+                        .map(component -> lostClass(read(component, data), read(component, back))));
             case JsonNode _ when back instanceof JsonNode -> null;
             default ->
                 value.getClass().isInstance(back) || back.getClass().isInstance(value)
@@ -184,6 +190,7 @@ public final class StepResults {
 
     private static @Nullable String lostComponent(Record record, Object back) {
         return first(Stream.of(record.getClass().getRecordComponents())
+                .map(RecordComponent::getAccessor)
                 .map(component -> lostClass(read(component, record), read(component, back))));
     }
 
@@ -191,9 +198,8 @@ public final class StepResults {
         return findings.filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    private static @Nullable Object read(RecordComponent component, Object record) {
+    private static @Nullable Object read(Method accessor, Object record) {
         try {
-            var accessor = component.getAccessor();
             return accessor.trySetAccessible() ? accessor.invoke(record) : null;
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
