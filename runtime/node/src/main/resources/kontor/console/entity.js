@@ -125,6 +125,7 @@ export function Entity({ noun, id, linked }) {
         null,
         h("h2", null, at === last ? "State now" : `State at version ${at}`),
         then?.state ? h(Fields, { layout, state: then.state, before: event && event.version > 1 ? before?.state : null }) : h("p", { class: "faint" }, then?.detail || "No state."),
+        then?.asWritten ? [h("h2", null, "As it was written"), h("p", { class: "faint" }, "The record has changed since."), h(Json, { value: then.asWritten })] : null,
       ),
       h(
         "div",

@@ -61,10 +61,17 @@ final class GetCommand extends NodeCommand {
                 .row("created", TimeFormat.both(row.get("createdAt"), now))
                 .row("updated", TimeFormat.both(row.get("updatedAt"), now)));
         out().println();
-        var state = new TextTable("FIELD", "VALUE");
-        row.path("state")
-                .properties()
-                .forEach(field -> state.row(Text.plain(field.getKey()), TimeFormat.both(field.getValue(), now)));
-        print(state);
+        print(fields("VALUE", row.path("state"), now));
+        if (row.has("asWritten")) {
+            out().println();
+            print(fields("AS IT WAS WRITTEN", row.get("asWritten"), now));
+        }
+    }
+
+    private static TextTable fields(String heading, JsonNode values, Instant now) {
+        var table = new TextTable("FIELD", heading);
+        values.properties()
+                .forEach(field -> table.row(Text.plain(field.getKey()), TimeFormat.both(field.getValue(), now)));
+        return table;
     }
 }

@@ -52,6 +52,26 @@ class ChangedDataTest extends OnStage {
     }
 
     @Test
+    void anEarlierVersionCanBeReadAsItWasWrittenAfterItsFieldWasSplit() throws Exception {
+        var first = begin(Choir.then(""));
+        operator.write("PATCH", "/db/Singer/ada", "{'fee':4}");
+        assertThat(operator.get("/db/Singer/ada?version=1").has("asWritten")).isFalse();
+
+        stage.deploy(first.edit("int fee", "int euros, int cents").edit("String nick", "@Was(\"nick\") String alias"));
+        operator.write("PATCH", "/db/Singer/ada", "{'euros':4,'alias':'countess'}");
+
+        var oldest = operator.get("/db/Singer/ada?version=1");
+        assertThat(oldest.get("state"))
+                .isEqualTo(json("{'id':'ada','alias':'ada','voice':'guest','euros':0,'cents':0}"));
+        assertThat(oldest.get("asWritten")).isEqualTo(json("{'id':'ada','nick':'ada','voice':'guest','fee':3}"));
+        assertThat(operator.get("/db/Singer/ada?version=3").get("asWritten"))
+                .isEqualTo(json("{'id':'ada','alias':'countess','voice':'guest','fee':4,'euros':4}"));
+        assertThat(kontor("get", "Singer", "ada", "--version", "2", "--url", operator.url())
+                        .out())
+                .containsPattern("(?s)AS IT WAS WRITTEN.*fee +4");
+    }
+
+    @Test
     void queriesFindWhatRulesReadInNewAndWidenedFields() throws Exception {
         var first = begin(Choir.then(""));
         var report = stage.deploy(

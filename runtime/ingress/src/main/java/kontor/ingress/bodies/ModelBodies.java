@@ -57,15 +57,24 @@ public final class ModelBodies {
             long version,
             Instant createdAt,
             Instant updatedAt,
-            @Omitted @Nullable JsonNode state) {
+            @Omitted @Nullable JsonNode state,
+
+            @Schema("The values of an earlier version as they were written, if today's record shows them differently")
+            @Omitted
+            @Nullable
+            ObjectNode asWritten) {
         @SuppressWarnings("NullAway") // Only an entity that has never existed has no times.
         public static Row of(String id, EntityState entity) {
             var state = Objects.<JsonNode>requireNonNullElse(entity.state(), NullNode.getInstance());
-            return new Row(id, entity.version(), entity.createdAt(), entity.updatedAt(), state);
+            return new Row(id, entity.version(), entity.createdAt(), entity.updatedAt(), state, null);
         }
 
         public Row withoutState() {
-            return new Row(id, version, createdAt, updatedAt, null);
+            return new Row(id, version, createdAt, updatedAt, null, null);
+        }
+
+        public Row with(@Nullable ObjectNode written) {
+            return new Row(id, version, createdAt, updatedAt, state, written);
         }
     }
 

@@ -1,5 +1,6 @@
 package kontor.ingress.routes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
@@ -32,6 +34,23 @@ public final class EntityVersions {
     Optional<EntityState> at(NounModel noun, String id, Instant instant) {
         var state = fold(noun, id, event -> !event.time().isAfter(instant));
         return state.exists() ? Optional.of(state) : Optional.empty();
+    }
+
+    /** Returns the values that the events up to a version have written, under the names that they used, and without later defaults. */
+    ObjectNode asWritten(NounModel noun, String id, long version) {
+        var values = Json.object();
+        events(noun, id).takeWhile(event -> event.version() <= version).forEach(event -> {
+            if (event.kind() == EntityEvent.Kind.CREATED) {
+                values.removeAll();
+            }
+            for (var field : noun.shape().fields()) {
+                if (field.evolution().names().stream().anyMatch(event.change()::has)) {
+                    values.remove(field.evolution().names());
+                }
+            }
+            values.setAll(event.change());
+        });
+        return values;
     }
 
     private EntityState fold(NounModel noun, String id, Predicate<EntityEvent> counts) {

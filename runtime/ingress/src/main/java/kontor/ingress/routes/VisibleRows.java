@@ -1,5 +1,6 @@
 package kontor.ingress.routes;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.Gatherer;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Layout;
 import kontor.kernel.policy.RowScope;
@@ -116,6 +118,18 @@ public final class VisibleRows {
     /** Like {@link #at(String, long)}, for an instant. */
     public Optional<EntityState> at(String id, Instant instant) {
         return isForeign(entity(id)) ? Optional.empty() : shown(id, versions.at(stored, id, instant));
+    }
+
+    /**
+     * Returns the values of a version as they were written; null if they are those of its state. A policy cannot name a field that is
+     * gone, so a caller under one gets none.
+     */
+    public @Nullable ObjectNode asWritten(String id, EntityState version) {
+        if (!scope.isWhole() || version.state() == null) {
+            return null;
+        }
+        var written = versions.asWritten(stored, id, version.version());
+        return Equivalence.test(written, version.state()) ? null : written;
     }
 
     private boolean isForeign(EntityState now) {

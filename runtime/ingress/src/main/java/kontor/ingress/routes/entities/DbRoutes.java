@@ -185,10 +185,11 @@ public final class DbRoutes {
     private static Reply one(VisibleRows rows, String id, @Nullable Long version, @Nullable Instant at) {
         var noun = rows.noun();
         if (version != null) {
-            return row(id, rows.at(id, version).orElseThrow(() -> absent(noun, id, " at version " + version)));
+            return earlier(
+                    rows, id, rows.at(id, version).orElseThrow(() -> absent(noun, id, " at version " + version)));
         }
         if (at != null) {
-            return row(id, rows.at(id, at).orElseThrow(() -> absent(noun, id, " at " + at)));
+            return earlier(rows, id, rows.at(id, at).orElseThrow(() -> absent(noun, id, " at " + at)));
         }
         var entity = rows.entity(id);
         if (entity.exists()) {
@@ -199,6 +200,10 @@ public final class DbRoutes {
         }
         return Problems.ofDeleted(
                 noun.name() + " '" + id + "' was deleted; its history and ?version remain", entity.version());
+    }
+
+    private static Reply earlier(VisibleRows rows, String id, EntityState entity) {
+        return row(200, Row.of(id, entity).with(rows.asWritten(id, entity)));
     }
 
     private static Reply row(String id, EntityState entity) {
