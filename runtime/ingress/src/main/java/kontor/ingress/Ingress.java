@@ -53,6 +53,7 @@ import kontor.ingress.routes.operations.OverviewRoutes;
 import kontor.ingress.routes.operations.PauseRoutes;
 import kontor.ingress.routes.operations.ReadinessPolls;
 import kontor.ingress.routes.operations.ReleaseRoutes;
+import kontor.ingress.routes.operations.RunExport;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
 import kontor.ingress.routes.operations.SignInRoutes;
@@ -329,6 +330,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());
+            routes.add(new RunExport(context, deployed.inventory()).route());
         }
         if (deployed.foresight() != null) {
             routes.addAll(new WhatIfRoutes(deployed.foresight()).routes());

@@ -19,6 +19,9 @@ public final class Limits {
     /** The detail of an error; a longer one is truncated. */
     public static final int DETAIL = 48 * KIB;
 
+    /** The stack trace of an error. Together they stay within {@link #DETAIL}. */
+    public static final int STACK_TRACE = 16 * KIB;
+
     /** The unrecorded steps of a run: above this size they are recorded before the next step begins. */
     public static final int PROGRESS = 256 * KIB;
 

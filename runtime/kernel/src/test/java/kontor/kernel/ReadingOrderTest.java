@@ -103,7 +103,7 @@ class ReadingOrderTest {
             port.Store > run.RunRecord run.RunState run.StepRecord
             port.Write > shard.ShardRecord
             port.WriteSizes > run.RunRecord run.StepRecord shard.ShardEvent shard.ShardRecord
-            run.DryRun > shard.EachPage shard.ShardSnapshot
+            run.ReplayHost > shard.EachPage shard.ShardSnapshot
             run.replay.EachLevels > shard.EachPage
             run.OpenRun > shard.EachPage shard.ShardSnapshot
             run.RunHost > shard.EachPage shard.ShardSnapshot

@@ -1,7 +1,8 @@
 import { useState } from "./lib/hooks.js";
-import { encode, get } from "./api.js";
+import { may } from "./access.js";
+import { bytes, encode, get, save } from "./api.js";
 import { inItsPlace, queuedAt } from "./flow.js";
-import { Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
+import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
 import { Bulk } from "./bulk.js";
 import { Cause } from "./events.js";
 import { buttons, offered } from "./operations.js";
@@ -13,17 +14,24 @@ import { Writes, isNotMet, writtenBy } from "./transactions.js";
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
 /** The number of runs in each state, as links. */
-function States({ counts, state, rule, release }) {
-  const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word, release), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
-  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release ? null : counts ? counted(counts[word]) : "–")));
+function States({ counts, state, rule, release, subject }) {
+  const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word, release, subject), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
+  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release || subject ? null : counts ? counted(counts[word]) : "–")));
+}
+
+/** Returns the next page that has a run. A filter without an index yields empty pages while the node searches. */
+async function firstFound(query, signal) {
+  let page = await get("/runs", query, signal);
+  while (!page.items.length && page.cursor) page = await get("/runs", { ...query, cursor: page.cursor }, signal);
+  return page;
 }
 
 export function RunList({ query }) {
   const [chosen, setChosen] = useState(new Map());
   const [every, setEvery] = useState(false);
-  const { state = "", rule = "", release = "" } = query;
-  const pages = usePages([state, rule, release]);
-  const { data, error, reload } = useLoad((signal) => get("/runs", { state, rule, release, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, pages.cursor], 3000);
+  const { state = "", rule = "", release = "", subject = "" } = query;
+  const pages = usePages([state, rule, release, subject]);
+  const { data, error, reload } = useLoad((signal) => firstFound({ state, rule, release, subject, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, subject, pages.cursor], subject ? 0 : 3000);
   const { data: counts } = useLoad((signal) => runStates(rule, signal), [rule], 3000);
   const { data: rules } = useLoad((signal) => get("/rules", {}, signal), []);
   const { data: releases } = useReleases();
@@ -46,13 +54,14 @@ export function RunList({ query }) {
   };
   return h(
     Page,
-    { title: "Runs", actions: h(Bulk, { ids: every ? null : new Set(chosen.keys()), filter: { state, rule, release }, words, onDone: done }) },
-    h(States, { counts, state, rule, release }),
+    { title: "Runs", actions: h(Bulk, { ids: every ? null : new Set(chosen.keys()), filter: { state, rule, release, subject }, words, onDone: done }) },
+    h(States, { counts, state, rule, release, subject }),
     h(
       "div",
       { class: "filters" },
-      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Map()), (location.hash = link.runs(e.target.value, state, release))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
-      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, e.target.value))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
+      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Map()), (location.hash = link.runs(e.target.value, state, release, subject))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
+      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, e.target.value, subject))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
+      h("label", null, "About", h("input", { key: subject, type: "search", defaultValue: subject, placeholder: "an id", onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, release, e.target.value.trim()))) })),
       all && state && (data.cursor || pages.cursor) ? h("button", { "aria-pressed": String(every), onClick: () => setEvery(!every) }, `All that are ${state}, not only these ${items.length}`) : null,
     ),
     h(Failure, { error }),
@@ -75,10 +84,14 @@ export function RunList({ query }) {
           run.attempts,
         ],
       })),
-      empty: !data ? (error ? "" : "Loading …") : state || rule ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
+      empty: !data ? (error ? "" : "Loading …") : state || rule || subject ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
     }),
     pages.pager(data?.cursor),
   );
+}
+
+function StackTrace({ text }) {
+  return text ? h("pre", { class: "json stack", tabindex: 0, "aria-label": "Stack trace" }, text) : null;
 }
 
 function Step({ step, from, length }) {
@@ -105,6 +118,7 @@ function Step({ step, from, length }) {
       step.hidden
         ? h("p", { class: "faint" }, "Request and result need the permission ", h("code", null, step.hidden), ".")
         : h("div", { class: "pair" }, h("div", null, h("span", { class: "faint" }, "Request"), h(Json, { value: step.request })), h("div", null, h("span", { class: "faint" }, "Result"), h(Json, { value: step.result ?? step.error ?? null }))),
+      h(StackTrace, { text: step.stackTrace }),
     ),
   );
 }
@@ -125,7 +139,7 @@ export function RunPage({ id }) {
   const facts = [
     ["State", h(State, { state: run.state })],
     ["Event", h("a", { href: link.event(run.event) }, run.type)],
-    ["About", run.subject],
+    ["About", run.subject && !run.parent ? h("a", { href: link.runs("", "", "", run.subject), title: "All runs about it" }, run.subject) : run.subject],
     ["Data", run.hidden ? ["needs the permission ", h("code", null, run.hidden)] : null],
     ["Part of", run.parent ? h("a", { href: link.run(run.parent) }, h("code", null, run.parent)) : null],
     ["Row or item", run.row],
@@ -145,11 +159,13 @@ export function RunPage({ id }) {
     ["Cause", run.cause ? h(Cause, { cause: run.cause }) : null],
     ["Id", h("code", null, run.id)],
   ];
+  const download = async () => save(await bytes(`/runs/${encode(id)}/export`), `${id}.ndjson`);
+  const exported = may("everything") ? h(Action, { label: "Export", title: "Download this run, to replay it in a test", run: download }) : null;
   return h(
     Page,
-    { title: run.rule, actions: buttons(run, releases, reload) },
+    { title: run.rule, actions: [...buttons(run, releases, reload), exported] },
     h(Failure, { error }),
-    run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail) : null,
+    run.error ? h("div", { class: "card failure" }, h("strong", null, run.error.code), " ", run.error.detail, h(StackTrace, { text: run.stackTrace })) : null,
     run.inEffect ? h(InEffect, run.inEffect) : null,
     h("dl", { class: "facts card" }, facts.filter(([, value]) => value !== null && value !== undefined).map(([name, value]) => [h("dt", null, name), h("dd", null, value)])),
     h(Talks, { steps: run.steps }),

@@ -129,7 +129,7 @@ export function Time({ at }) {
 export const link = {
   event: (id) => `#/events/${encode(id)}`,
   run: (id) => `#/runs/${encode(id)}`,
-  runs: (rule, state, release) => `#/runs?${new URLSearchParams({ ...(rule ? { rule } : {}), ...(state ? { state } : {}), ...(release ? { release } : {}) })}`,
+  runs: (rule, state, release, subject) => `#/runs?${new URLSearchParams({ ...(rule ? { rule } : {}), ...(state ? { state } : {}), ...(release ? { release } : {}), ...(subject ? { subject } : {}) })}`,
   noun: (noun, query = {}) => {
     const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
     return `#/db/${encode(noun)}${given ? `?${given}` : ""}`;

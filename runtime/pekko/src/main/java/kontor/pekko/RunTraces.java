@@ -74,10 +74,11 @@ final class RunTraces {
     private static void logFailure(RunRecord run) {
         if (run.state() == RunState.FAILED && run.error() != null) {
             LOG.warn(
-                    "a run of {} has failed with {}; see GET /runs/{}",
+                    "a run of {} has failed with {}; see GET /runs/{}{}",
                     run.rule(),
                     run.error().code(),
-                    run.id());
+                    run.id(),
+                    LoggedFrames.of(run, run.error().stackTrace()));
         }
     }
 
@@ -129,9 +130,9 @@ final class RunTraces {
     void ended(End end) {
         switch (end) {
             case End.Returned _ -> over("returned", null);
-            case End.Threw(var code, var _) -> threw(code);
-            case End.Postponed(var code, var _, var _) -> threw(code);
-            case End.Stopped(var code, var _) -> {
+            case End.Threw(var code, var _, var stackTrace) -> threw(code, stackTrace);
+            case End.Postponed(var code, var _, var _, var stackTrace) -> threw(code, stackTrace);
+            case End.Stopped(var code, var _, var _) -> {
                 LOG.info("stopped with {}; see GET /runs/{}", code, trace.run().id());
                 over("stopped", code);
             }
@@ -147,14 +148,15 @@ final class RunTraces {
         }
     }
 
-    private void threw(String code) {
+    private void threw(String code, @Nullable String stackTrace) {
         if (Refusals.isAnswer(code, false)) {
             LOG.info("refused with {}; see GET /runs/{}", code, trace.run().id());
         } else {
             LOG.warn(
-                    "an attempt has failed with {}; see GET /runs/{}",
+                    "an attempt has failed with {}; see GET /runs/{}{}",
                     code,
-                    trace.run().id());
+                    trace.run().id(),
+                    LoggedFrames.of(trace.run(), stackTrace));
         }
         over("threw", code);
     }

@@ -1,8 +1,6 @@
 package kontor.testkit;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,20 +9,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kontor.kernel.message.Wire;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Rereading;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardRecord;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.OpenRuns;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code kontor export}: open runs, and the rows that they will read. */
+/** The lines of {@code kontor export}: runs, and the rows that they will read. */
 final class ExportedRuns {
     private final Model model;
     private final List<OpenRun> runs = new ArrayList<>();
@@ -38,16 +37,13 @@ final class ExportedRuns {
     /** Reads the runs that fit the model. Fails if one does not, unless its rule is among {@code staying}. */
     void read(Path file, List<String> staying) {
         var misfits = new TreeMap<String, Integer>();
-        for (var line : lines(file)) {
-            if (line.has("noun")) {
-                row(line);
-                continue;
-            }
-            var open = Wire.of(line, OpenRun.class);
+        var export = new ExportFile(file);
+        export.rows().forEach(this::row);
+        time = export.time() == null ? time : export.time();
+        for (var recorded : export.runs()) {
+            var open = retried(export.withParents(recorded), Objects.requireNonNull(time));
             var rule = open.run().rule();
-            time = Instant.parse(line.get("exportedAt").asText());
-            if (isRehearsed(rule)) {
-
+            if (isRehearsed(rule) && !open.run().state().ended()) {
                 var obstacle = DryRun.obstacle(model, open.atRest(), Thread::startVirtualThread)
                         .join();
                 if (obstacle.isEmpty()) {
@@ -66,26 +62,17 @@ final class ExportedRuns {
         }
     }
 
-    private static List<JsonNode> lines(Path file) {
-        // The parser recognises the encodings and byte order marks that shells and editors write.
-        try (var lines = Json.ownMapper()
-                .readerFor(JsonNode.class)
-                .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .<JsonNode>readValues(file.toFile())) {
-            var all = lines.readAll();
-            if (!all.stream()
-                    .allMatch(line ->
-                            (line.has("noun") && line.has("state")) || (line.has("run") && line.has("exportedAt")))) {
-                throw new IOException("a line is neither a run nor a row");
-            }
-            return all;
-        } catch (IOException e) {
-            throw new KontorException(
-                    Code.EXPORT_FILE_UNUSABLE,
-                    file.toAbsolutePath() + " cannot be read: " + e.getMessage()
-                            + "; write it with kontor export --runs",
-                    e);
+    /** Returns a run that has failed as {@code kontor retry} continues it, and any other run unchanged. */
+    private static OpenRun retried(OpenRun open, Instant now) {
+        var run = open.run();
+        if (run.state() != RunState.FAILED && run.state() != RunState.REFUSED) {
+            return open;
         }
+        var steps = new TreeMap<Integer, StepRecord>();
+        Stream.concat(open.steps().stream(), Rereading.forget(open.steps(), now).stream())
+                .forEach(step -> steps.put(step.index(), step));
+        return new OpenRun(
+                run.starting(1, run.fingerprint()).withError(null), open.message(), List.copyOf(steps.values()));
     }
 
     private boolean isRehearsed(String rule) {

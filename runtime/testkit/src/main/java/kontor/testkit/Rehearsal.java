@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -80,7 +81,8 @@ public final class Rehearsal {
 
     /**
      * The story begins with the runs and rows that {@code kontor export --runs [NOUN...]} wrote, at the time of the export. Fails
-     * if the recorded steps of a run do not fit this code. Runs of other businesses are left out.
+     * if the recorded steps of a run do not fit this code. Runs of other businesses are left out. A failed run from
+     * {@code kontor export --run ID} is retried.
      *
      * @param staying rules whose runs may stay with their own release; those that do are left out, too
      */
@@ -88,6 +90,20 @@ public final class Rehearsal {
         exported.read(file, List.of(staying));
         played = null;
         return this;
+    }
+
+    /**
+     * Replays the run that {@code kontor export --run ID} wrote, and its branches. Each step returns its recorded outcome, and the replay
+     * stops at the first step that has none. It uses this rehearsal's settings, secrets and databases, but not its story or stubs.
+     *
+     * @param executed the names of steps whose bodies are executed if they have no result, with any calls that they make
+     * @throws AssertionError if the code fails, differs from the record, or stops before the step in which the run has failed
+     */
+    public Replayed replay(Path file, String... executed) {
+        var replayed = provisions.during(
+                provided -> new RunReplay(model, provided, Set.copyOf(List.of(executed)), file).replay());
+        System.out.println(replayed);
+        return replayed;
     }
 
     private Rehearsal add(StoryEvent event) {

@@ -170,7 +170,7 @@ public final class Transcript implements Witness {
     private static String brief(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done(var value) -> Json.text(value);
-            case Outcome.Refused(var code, var detail) -> code + " " + detail;
+            case Outcome.Refused(var code, var detail, var _) -> code + " " + detail;
         };
     }
 

@@ -2,7 +2,9 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,15 +12,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import kontor.files.FileLookup;
 import kontor.files.PrivateFiles;
-import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.release.Inventory;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeInventory;
+import kontor.node.cli.client.NodeUnreachableException;
 import kontor.node.cli.client.Paging;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Screen;
@@ -34,7 +37,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Exports rows, messages or open runs as JSON lines, or the rows of one noun as CSV or as a workbook. */
+/** Exports rows, messages or runs as JSON lines, or the rows of one noun as CSV or as a workbook. */
 @Command(
         name = "export",
         description = {
@@ -53,6 +56,7 @@ import picocli.CommandLine.Parameters;
             "  ./kontor export --where '{\"organiser\":\"jazz\"}' --out jazz.ndjson",
             "  ./kontor export --events > messages.ndjson   (the log, newest first)",
             "  ./kontor export --runs Account --out runs.ndjson",
+            "  ./kontor export --run rdtqx1e9sjec37fbqpv8r --out run.ndjson",
             "  ./kontor export Account --xlsx --out accounts.xlsx",
             "  ./kontor export Account --csv > accounts.csv",
             "  ./kontor export Account --csv --separator ';' --decimal , --encoding utf-8-bom --out all.csv"
@@ -76,6 +80,14 @@ final class ExportCommand extends NodeCommand {
             description = "Export the open runs and the rows of the given nouns, for use in a test with"
                     + " rehearse(...).resuming(file).")
     private boolean runs;
+
+    @Option(
+            names = "--run",
+            paramLabel = "RUN",
+            description =
+                    "Export one run in any state, with its parent or branches and the rows of the given nouns, for"
+                            + " use in a test with rehearse(...).replay(file).")
+    private @Nullable String run;
 
     @Option(
             names = "--out",
@@ -115,6 +127,9 @@ final class ExportCommand extends NodeCommand {
 
     @Override
     int run(NodeClient client) {
+        if (run != null && (runs || events || csv || xlsx || where != null)) {
+            throw usage("--run exports one run, and goes with none of --runs, --events, --csv, --xlsx and --where");
+        }
         if (events && !nouns.isEmpty()) {
             throw usage("--events exports the messages and takes no nouns");
         }
@@ -214,7 +229,10 @@ final class ExportCommand extends NodeCommand {
         if (runs && !exportRuns(new NodeInventory(client), out)) {
             return false;
         }
-        for (var noun : new ExportedNouns(client, where, err()).of(nouns, !runs)) {
+        if (run != null && !exportRun(client, run, out)) {
+            return false;
+        }
+        for (var noun : new ExportedNouns(client, where, err()).of(nouns, !runs && run == null)) {
             if (!export(client, ApiPath.of("db", noun).with("where", where), noun, "row of " + noun, out)) {
                 return false;
             }
@@ -222,16 +240,32 @@ final class ExportCommand extends NodeCommand {
         return true;
     }
 
+    private boolean exportRun(NodeClient client, String id, PrintWriter out) {
+        var progress = new Progress(err());
+        long written = 0;
+        try (var lines = new BufferedReader(new InputStreamReader(
+                client.stream(ApiPath.of("runs", id, "export"), Map.of()), StandardCharsets.UTF_8))) {
+            for (var line = lines.readLine(); line != null; line = lines.readLine()) {
+                out.println(line);
+                progress.update(Text.count(++written, "run"));
+            }
+        } catch (IOException e) {
+            throw new NodeUnreachableException("the export of run " + id + " broke off: " + e + "; try again", e);
+        }
+        progress.done(Text.count(written, "run"));
+        return !out.checkError();
+    }
+
     private boolean exportRuns(Inventory store, PrintWriter out) {
         var progress = new Progress(err());
-        var now = Instant.now().toString();
+        var now = Instant.now();
         var written = new AtomicLong();
         store.openRuns().keySet().stream()
                 .sorted()
                 .flatMap(store::runs)
                 .takeWhile(_ -> !out.checkError())
                 .forEach(run -> {
-                    out.println(Json.text(((ObjectNode) Wire.tree(run)).put("exportedAt", now)));
+                    out.println(run.exported(now));
                     progress.update(Text.count(written.incrementAndGet(), "run"));
                 });
         progress.done(Text.count(written.get(), "run"));

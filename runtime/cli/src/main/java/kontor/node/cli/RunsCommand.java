@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ./kontor runs --state failed",
+            "  ./kontor runs --subject ada@example.com",
             "  ./kontor runs --rule SaaS.signup --limit 10",
             "  ./kontor runs rdtqx1e9sjec37fbqpv8r            (that run, with every step)",
             "  ./kontor runs rdtqx1e9sjec37fbqpv8r --follow   (wait for its end, showing the progress of its each)"
@@ -57,6 +58,12 @@ final class RunsCommand extends ListingCommand {
     @Option(names = "--rule", paramLabel = "RULE", description = "Only runs of this rule.")
     private @Nullable String rule;
 
+    @Option(
+            names = "--subject",
+            paramLabel = "ID",
+            description = "Only runs about this subject, such as an order's id.")
+    private @Nullable String subject;
+
     @Option(names = "--release", paramLabel = "RELEASE", description = "Only runs that use this release.")
     private @Nullable String release;
 
@@ -73,7 +80,11 @@ final class RunsCommand extends ListingCommand {
         if (id == null) {
             return list(
                     client,
-                    ApiPath.of("runs").with("state", state).with("rule", rule).with("release", release),
+                    ApiPath.of("runs")
+                            .with("state", state)
+                            .with("rule", rule)
+                            .with("release", release)
+                            .with("subject", subject),
                     "no run matches");
         }
         var run = follow ? new RunFollower(client, new Progress(err())).follow(id) : client.get(ApiPath.of("runs", id));
@@ -166,6 +177,14 @@ final class RunsCommand extends ListingCommand {
             out().println();
             print(steps(run));
         }
+        if (run.path("stackTrace").isTextual()) {
+            out().println();
+            run.get("stackTrace").asText().lines().forEach(line -> out().println(frame(line)));
+        }
+    }
+
+    private static String frame(String line) {
+        return line.startsWith("\t") ? "\t" + Text.plain(line.substring(1)) : Text.plain(line);
     }
 
     private static TextTable steps(JsonNode run) {

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.release.ChangeReport;
-import kontor.node.Businesses;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.testkit.Rehearsal;
@@ -260,14 +259,6 @@ class ChangedRulesTest extends OnStage {
     }
 
     private Rehearsal rehearse(Sources sources) {
-        var businesses = Businesses.load(List.of(sources.jar(folder)));
-        var thread = Thread.currentThread();
-        var before = thread.getContextClassLoader();
-        thread.setContextClassLoader(businesses.loader());
-        try {
-            return Rehearsal.rehearse(businesses.classes().getLast());
-        } finally {
-            thread.setContextClassLoader(before);
-        }
+        return sources.rehearse(folder);
     }
 }

@@ -1,13 +1,12 @@
 package kontor.node.change;
 
+import static kontor.node.change.Logged.logOf;
 import static kontor.node.change.Operator.await;
 import static kontor.node.cli.CommandLines.checkJar;
 import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -174,16 +173,4 @@ class ProvisionsTest {
     }
 
     // Tests of other classes log at the same time, so their lines are passed on.
-    private static String logOf(AutoCloseable work) throws Exception {
-        var before = System.err;
-        var log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-        try {
-            work.close();
-        } finally {
-            System.setErr(before);
-            log.writeTo(before);
-        }
-        return log.toString(StandardCharsets.UTF_8);
-    }
 }

@@ -71,7 +71,9 @@ public final class MessageBodies {
     public record RefusalView(String code, String detail) {
         /** Returns null unless the outcome is a refusal. */
         public static @Nullable RefusalView of(@Nullable Outcome outcome) {
-            return outcome instanceof Outcome.Refused(var code, var detail) ? new RefusalView(code, detail) : null;
+            return outcome instanceof Outcome.Refused(var code, var detail, var _)
+                    ? new RefusalView(code, detail)
+                    : null;
         }
     }
 

@@ -13,7 +13,7 @@ public final class MessageReplies {
 
     /** Returns a problem if a rule has refused the message, 200 if its runs are done, and otherwise 202. */
     public static Reply outcome(Admitted admitted) {
-        if (admitted.answer() instanceof Outcome.Refused(var code, var detail)) {
+        if (admitted.answer() instanceof Outcome.Refused(var code, var detail, var _)) {
             return Problems.ofRefusedVerb(code, detail);
         }
         return admitted.done() ? Reply.json(200, Done.of(admitted)) : Reply.json(202, Accepted.of(admitted));

@@ -63,9 +63,10 @@ public record RunKeys(Map<String, String> keys, int priority) {
     /** Returns the error of a new run that has no keys. */
     public static Outcome.Refused error(Guard.Failure failure) {
         return new Outcome.Refused(
-                Code.FLOW_KEY_FAILED,
-                "a key or priority of the rule's flow control " + failure.getMessage()
-                        + "; it must be a quick, pure function of the payload. Fix it, and retry the run");
+                        Code.FLOW_KEY_FAILED,
+                        "a key or priority of the rule's flow control " + failure.getMessage()
+                                + "; it must be a quick, pure function of the payload. Fix it, and retry the run")
+                .at(failure.stackTrace());
     }
 
     /** Like {@link #orDefault(Model, RuleModel, Message, Guard)}, without a time limit. */

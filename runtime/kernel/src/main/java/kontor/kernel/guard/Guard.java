@@ -38,8 +38,16 @@ public final class Guard {
     public static final class Failure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Failure(String what, @Nullable Throwable thrown) {
-            super(what, thrown, false, false);
+        private final @Nullable String stackTrace;
+
+        Failure(String what, GuardedCall.@Nullable Failed failed) {
+            super(what, failed == null ? null : failed.thrown(), false, false);
+            this.stackTrace = failed == null ? null : failed.stackTrace();
+        }
+
+        /** Returns the stack trace of the code's exception; null if it was given up. */
+        public @Nullable String stackTrace() {
+            return stackTrace;
         }
     }
 
@@ -103,7 +111,7 @@ public final class Guard {
     private static <T> T result(GuardedCall<T> call) {
         var failed = call.failure();
         if (failed != null) {
-            throw new Failure("threw " + failed.description(), failed.thrown());
+            throw new Failure("threw " + failed.description(), failed);
         }
         return call.value();
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a business's code, which a worker executes while the caller waits. */
@@ -15,7 +16,7 @@ final class GuardedCall<T> implements Runnable {
     private @Nullable Failed failure;
 
     /** An exception of the code, and its description. */
-    record Failed(String description, Throwable thrown) {}
+    record Failed(String description, @Nullable String stackTrace, Throwable thrown) {}
 
     GuardedCall(Supplier<T> code) {
         this.code = code;
@@ -28,7 +29,7 @@ final class GuardedCall<T> implements Runnable {
             value = code.get();
         } catch (Throwable e) {
             // Described here, because an exception's message is the author's code, too.
-            failure = new Failed(Thrown.describe(e), e);
+            failure = new Failed(Thrown.describe(e), StackTraces.of(e, UnaryOperator.identity()), e);
         } finally {
             leave();
         }

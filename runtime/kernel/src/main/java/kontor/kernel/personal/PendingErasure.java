@@ -39,7 +39,7 @@ public record PendingErasure(String code, String detail) {
                                 MEMBER,
                                 Json.of(Stream.concat(in(result).stream(), more.stream())
                                         .toList())));
-            case Outcome.Refused(var code, var detail)
+            case Outcome.Refused(var code, var detail, var _)
             when Code.PLAIN_VALUES_REMAIN.is(code) ->
                 new Outcome.Refused(
                         code,

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -27,6 +28,7 @@ import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The read-only part of the {@link Store}. It shows only durable data. */
@@ -108,6 +110,17 @@ public interface Queries {
      */
     default CompletionStage<Page<RunRecord>> runsOf(
             String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return runsMatching(run -> run.release().id().equals(release), state, rule, limit, cursor);
+    }
+
+    /** Like {@link #runsOf}, for the runs that pass a test. */
+    @ApiStatus.Internal
+    default CompletionStage<Page<RunRecord>> runsMatching(
+            Predicate<RunRecord> test,
+            @Nullable RunState state,
+            @Nullable String rule,
+            int limit,
+            @Nullable String cursor) {
         final class Scan {
             private static final int MAX_READS = 200;
 
@@ -119,7 +132,7 @@ public interface Queries {
                 // Reads no more than the page has room for, so that the store's cursor can be the page's.
                 return runs(state, rule, limit - found.size(), place).thenCompose(page -> {
                     for (var run : page.items()) {
-                        if (run.release().id().equals(release)) {
+                        if (test.test(run)) {
                             found.add(run);
                             bytes += Sizes.of(run.result());
                         }

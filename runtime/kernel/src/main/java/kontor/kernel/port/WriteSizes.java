@@ -149,7 +149,8 @@ public final class WriteSizes {
         return switch (outcome) {
             case null -> 0;
             case Outcome.Done(var value) -> Sizes.of(value);
-            case Outcome.Refused(var code, var detail) -> code.length() + Sizes.ofText(detail);
+            case Outcome.Refused(var code, var detail, var trace) ->
+                code.length() + Sizes.ofText(detail) + (trace == null ? 0 : Sizes.ofText(trace));
         };
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kontor.kernel.port.Store;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.run.OpenRun;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,12 @@ public interface Inventory {
 
     /** Returns the number of open runs by rule. */
     Map<String, Long> openRuns();
+
+    /** Returns a run in any state, without the steps of its parent. Only an inventory that has the store open can. */
+    @ApiStatus.Internal
+    default Optional<OpenRun> run(String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " reads no single runs");
+    }
 
     /** Returns a page of a rule's open runs. */
     Store.Page<OpenRun> runs(String rule, @Nullable String cursor);

@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import java.time.Duration;
 import java.util.Set;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.UnreadableRows;
@@ -56,16 +57,18 @@ public final class BodyWatch {
         var did = mayRun ? "computed" : "was blocked";
         if (looksInRecord >= RECORD_LOOKS) {
             return new End.Stopped(
-                    Code.STALLED,
+                    Code.STALLED.id(),
                     "a record's own code " + did + " for more than " + RECORD_LOOKS + " s" + Thrown.place(stack)
-                            + "; its constructor, accessors, equals and hashCode must be quick. Fix it, and retry the run");
+                            + "; its constructor, accessors, equals and hashCode must be quick. Fix it, and retry the run",
+                    StackTraces.ofThread(stack));
         }
         if (limit != null && looks >= limit.dividedBy(LOOK)) {
             return new End.Stopped(
-                    Code.STALLED,
+                    Code.STALLED.id(),
                     "the rule " + did + " for more than " + limit.toSeconds() + " s without a step"
                             + Thrown.place(stack)
-                            + "; look for an endless loop, or give the rule a longer timeout(...). Then retry the run");
+                            + "; look for an endless loop, or give the rule a longer timeout(...). Then retry the run",
+                    StackTraces.ofThread(stack));
         }
         return null;
     }

@@ -74,7 +74,9 @@ public final class Branches {
         if (branch.state() == RunState.COMPLETED) {
             return new Done(Json.of(branch.result()));
         }
-        return branch.error() == null ? new Refused(Code.ANSWER_CANCELLED, "the branch was cancelled") : branch.error();
+        return branch.error() == null
+                ? new Refused(Code.ANSWER_CANCELLED, "the branch was cancelled")
+                : branch.error().withoutStackTrace();
     }
 
     /** Returns the step that gives the outcome of a branch to its parent. */

@@ -1,21 +1,12 @@
 package kontor.kernel.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
-import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.End;
-import kontor.kernel.run.RunHost.EntityAnswer;
-import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
-import kontor.kernel.run.RunHost.Suspension;
-import kontor.kernel.shard.EachPage;
-import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 
 /** Replays a run's recorded steps with other code, and stops after them: the host has no store, no entities and no connectors. */
 public final class DryRun {
@@ -48,19 +39,24 @@ public final class DryRun {
     }
 
     private static CompletableFuture<Optional<String>> replay(Model model, Ticket ticket, Executor threads) {
-        var host = new Host(model, ticket.run().startedAt(), new CompletableFuture<>());
+        var host = new Host(model, ticket.run().startedAt());
         threads.execute(() -> {
             try {
-                Resumption.tryNewest(ticket, host, host);
+                host.replay(ticket);
             } catch (Throwable e) {
-                host.verdict().completeExceptionally(e);
+                host.verdict.completeExceptionally(e);
             }
         });
-        return host.verdict();
+        return host.verdict;
     }
 
-    private record Host(Model model, Instant clock, CompletableFuture<Optional<String>> verdict)
-            implements RunHost, Trial {
+    private static final class Host extends ReplayHost {
+        private final CompletableFuture<Optional<String>> verdict = new CompletableFuture<>();
+
+        Host(Model model, Instant clock) {
+            super(model, clock);
+        }
+
         @Override
         public void fits() {
             end(Optional.empty());
@@ -71,68 +67,14 @@ public final class DryRun {
             end(Optional.of(reason));
         }
 
-        private void end(Optional<String> obstacle) {
-            verdict.complete(obstacle);
-            new CompletableFuture<>().join();
-        }
-
-        @Override
-        public void checkpoint(Progress progress) {
-            // A replay is never cancelled.
-        }
-
-        @Override
-        public CompletionStage<Optional<ActiveRun>> parent(EachPage page) {
-            return CompletableFuture.completedStage(Optional.empty());
-        }
-
-        @Override
-        public <T> T await(CompletionStage<T> stage) {
-            return stage.toCompletableFuture().join();
-        }
-
         @Override
         public void finish(Progress progress, End end) {
             differs("the run whose each(...) it belongs to was deleted");
         }
 
-        @Override
-        public boolean hasStore() {
-            return false;
-        }
-
-        @Override
-        public Store store() {
-            throw effect();
-        }
-
-        @Override
-        public void record(Progress progress) {
-            throw effect();
-        }
-
-        @Override
-        public void suspend(Progress progress, Suspension reason) {
-            throw effect();
-        }
-
-        @Override
-        public Outcome reply(int step) {
-            throw effect();
-        }
-
-        @Override
-        public EntityAnswer entity(EntityRequest request) {
-            throw effect();
-        }
-
-        @Override
-        public JsonNode connector(String name, String operation, JsonNode request, String key) {
-            throw effect();
-        }
-
-        private static IllegalStateException effect() {
-            return new IllegalStateException("a trial ends before its first effect");
+        private void end(Optional<String> obstacle) {
+            verdict.complete(obstacle);
+            abandonThread();
         }
     }
 }

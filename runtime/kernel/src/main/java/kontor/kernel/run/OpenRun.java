@@ -1,17 +1,23 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.replay.StepMatch;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A run with everything that a replay needs without the store: one line of {@code kontor export --runs}.
@@ -39,23 +45,41 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
 
     /** Reads a run; empty if it does not exist. */
     public static CompletionStage<Optional<OpenRun>> read(Store store, String id) {
-        return store.parked(id)
-                .thenCompose(found -> found.isEmpty()
-                        ? CompletableFuture.completedStage(Optional.empty())
-                        : withParent(store, found.get().message())
-                                .thenApply(message -> Optional.of(new OpenRun(
-                                        found.get().run(), message, found.get().steps()))));
+        return readAlone(store, id).thenCompose(found -> {
+            var parent = found.map(OpenRun::absentParent).orElse(null);
+            return parent == null
+                    ? CompletableFuture.completedStage(found)
+                    : read(store, parent)
+                            .thenApply(above ->
+                                    above.map(found.orElseThrow()::carrying).or(() -> found));
+        });
     }
 
-    private static CompletionStage<Message> withParent(Store store, Message message) {
+    /** Reads a run without the steps of its parent. */
+    @ApiStatus.Internal
+    public static CompletionStage<Optional<OpenRun>> readAlone(Store store, String id) {
+        return store.parked(id)
+                .thenApply(found -> found.map(one -> new OpenRun(one.run(), one.message(), one.steps())));
+    }
+
+    /** Returns the id of the parent whose steps a replay needs; null if there is none, or if the message carries them. */
+    @ApiStatus.Internal
+    public @Nullable String absentParent() {
         var page = EachPage.in(message);
-        if (page == null || page.prefix() != null) {
-            return CompletableFuture.completedStage(message);
-        }
-        return read(store, page.parent())
-                .thenApply(found -> found.map(parent -> page.carrying(
-                                new ActiveRun(parent.run, parent.message, parent.steps), EachPage.in(parent.message)))
-                        .map(whole -> message.as(message.type(), Wire.tree(whole)))
-                        .orElse(message));
+        return page == null || page.prefix() != null ? null : page.parent();
+    }
+
+    /** Returns a row or a branch with the steps of its parent in its message. */
+    @ApiStatus.Internal
+    public OpenRun carrying(OpenRun parent) {
+        var whole = Objects.requireNonNull(EachPage.in(message))
+                .carrying(new ActiveRun(parent.run, parent.message, parent.steps), EachPage.in(parent.message));
+        return new OpenRun(run, message.as(message.type(), Wire.tree(whole)), steps);
+    }
+
+    /** Returns the run as a line of an export. */
+    @ApiStatus.Internal
+    public String exported(Instant at) {
+        return Json.text(((ObjectNode) Wire.tree(this)).put("exportedAt", at.toString()));
     }
 }

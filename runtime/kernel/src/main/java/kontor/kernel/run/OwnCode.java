@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import kontor.kernel.file.FileStore;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
 import kontor.kernel.provision.Resources;
@@ -92,10 +93,18 @@ public final class OwnCode extends InsideStep {
         record Refused(String reason) implements Ending {}
 
         /** Another attempt may succeed. */
-        record Failed(String code, String detail) implements Ending {}
+        record Failed(String code, String detail, @Nullable String stackTrace) implements Ending {
+            public Failed(String code, String detail) {
+                this(code, detail, null);
+            }
+        }
 
         /** The code is wrong, so that another attempt would only repeat its effect. The run fails. */
-        record Faulty(String code, String detail) implements Ending {}
+        record Faulty(String code, String detail, @Nullable String stackTrace) implements Ending {
+            public Faulty(String code, String detail) {
+                this(code, detail, null);
+            }
+        }
     }
 
     public StepKind kind() {
@@ -235,15 +244,18 @@ public final class OwnCode extends InsideStep {
         if (thrown instanceof Refusal refusal) {
             return new Ending.Refused(Excerpts.detail(refusal, secrets));
         }
+        var trace = StackTraces.of(thrown, secrets::struck);
         var fault = fault(thrown);
         if (fault != null) {
             var detail = Excerpts.detail(fault, secrets);
-            return new Ending.Faulty(fault.code(), detail.contains(title()) ? detail : "in " + title() + ": " + detail);
+            return new Ending.Faulty(
+                    fault.code(), detail.contains(title()) ? detail : "in " + title() + ": " + detail, trace);
         }
         var isRetried = thrown instanceof KontorException e && Code.fateOf(e.code()) == Code.Fate.RETRIED;
         return new Ending.Failed(
                 isRetried ? ((KontorException) thrown).code() : Code.STEP_FAILED.id(),
-                title() + " failed: " + Thrown.describeWithCause(thrown, secrets::struck));
+                title() + " failed: " + Thrown.describeWithCause(thrown, secrets::struck),
+                trace);
     }
 
     // A word that is refused on another thread arrives as the cause of that thread's failure.

@@ -228,17 +228,33 @@ public interface RunHost {
         record Returned(JsonNode value) implements End {}
 
         /** The body or a step threw; the run is to be retried. */
-        record Threw(String code, String detail) implements End {
+        record Threw(String code, String detail, @Nullable String stackTrace) implements End {
+            public Threw(String code, String detail) {
+                this(code, detail, null);
+            }
+
             public Threw(Code code, String detail) {
                 this(code.id(), detail);
             }
         }
 
         /** A step with its own retry policy has failed. The run is retried after the pause, whatever its rule's policy is. */
-        record Postponed(String code, String detail, Duration pause) implements End {}
+        record Postponed(
+                String code,
+                String detail,
+                Duration pause,
+                @Nullable String stackTrace) implements End {
+            public Postponed(String code, String detail, Duration pause) {
+                this(code, detail, pause, null);
+            }
+        }
 
         /** The run must stop: its code does not fit its record, it passed a limit, or its author refused. */
-        record Stopped(String code, String detail) implements End {
+        record Stopped(String code, String detail, @Nullable String stackTrace) implements End {
+            public Stopped(String code, String detail) {
+                this(code, detail, null);
+            }
+
             public Stopped(Code code, String detail) {
                 this(code.id(), detail);
             }

@@ -108,7 +108,7 @@ public record RunTrace(RunRecord run, Message message, TraceContext place, Strin
                 step.startedAt(),
                 step.endedAt() == null ? step.startedAt() : step.endedAt(),
                 attributes,
-                step.outcome() instanceof Refused(var code, var _) ? code : null);
+                step.outcome() instanceof Refused(var code, var _, var _) ? code : null);
     }
 
     /** Returns the trace context of a connector call. Each attempt has its own. */

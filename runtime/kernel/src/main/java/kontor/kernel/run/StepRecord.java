@@ -45,7 +45,7 @@ public record StepRecord(
     /** Whether the step has used up its own attempts. Unlike other refusals, that does not say that it had no effect. */
     @ApiStatus.Internal
     public boolean hasGivenUp() {
-        return outcome instanceof Outcome.Refused(var code, var _) && Code.STEP_GAVE_UP.is(code);
+        return outcome instanceof Outcome.Refused(var code, var _, var _) && Code.STEP_GAVE_UP.is(code);
     }
 
     /** Returns this step as one that is under way again, in another place. */

@@ -1,5 +1,6 @@
 package kontor.kernel.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A listener that learns, before any effect, whether a run's recorded steps fit the code that replays them. */
@@ -10,4 +11,9 @@ public interface Trial {
 
     /** Reports that the code requests other steps. Never returns. */
     void differs(String reason);
+
+    /** Reports that the code requests another step in the place of a recorded one. Never returns. */
+    default void differs(String reason, StepRecord recorded, String target, JsonNode request) {
+        differs(reason);
+    }
 }

@@ -92,7 +92,8 @@ public final class WriteRule {
             return problem(refused);
         }
         return switch (run.forget(noun, id)) {
-            case Outcome.Refused(var code, var detail) -> problem(new EntityAnswer.Refused(code, detail, List.of()));
+            case Outcome.Refused(var code, var detail, var _) ->
+                problem(new EntityAnswer.Refused(code, detail, List.of()));
             case Outcome.Done(var result) -> {
                 // The status stays, for an older node that answers the request.
                 var done = Json.object().put("status", 204).put("id", id);

@@ -38,9 +38,10 @@ record Listener(boolean starts, @Nullable Refused error) {
             return new Listener(
                     true,
                     new Refused(
-                            Code.FLOW_KEY_FAILED,
-                            "the rule's when(...) " + e.getMessage()
-                                    + "; it must be a quick, pure function of the payload. Fix it, and retry the run"));
+                                    Code.FLOW_KEY_FAILED,
+                                    "the rule's when(...) " + e.getMessage()
+                                            + "; it must be a quick, pure function of the payload. Fix it, and retry the run")
+                            .at(e.stackTrace()));
         }
     }
 }

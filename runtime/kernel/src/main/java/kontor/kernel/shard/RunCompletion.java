@@ -71,10 +71,12 @@ final class RunCompletion {
                 var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
                 end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
             }
-            case End.Stopped(var code, var detail) -> failed(loaded, new Refused(code, detail), now, out);
-            case End.Threw(var code, var detail) -> threw(loaded, new Refused(code, detail), now, out);
-            case End.Postponed(var code, var detail, var pause) ->
-                retry(loaded, new Refused(code, detail), pause, now, out);
+            case End.Stopped(var code, var detail, var trace) ->
+                failed(loaded, new Refused(code, detail).at(trace), now, out);
+            case End.Threw(var code, var detail, var trace) ->
+                threw(loaded, new Refused(code, detail).at(trace), now, out);
+            case End.Postponed(var code, var detail, var pause, var trace) ->
+                retry(loaded, new Refused(code, detail).at(trace), pause, now, out);
             case End.Blocked(var code, var detail) -> runs.block(loaded, new Refused(code, detail), now.clock(), out);
             case End.Undone(var error) -> end(loaded, failOrRefuse(loaded, error), error, null, now, out);
             case End.Unreachable(var detail) -> {
@@ -140,10 +142,11 @@ final class RunCompletion {
 
     private static Refused compensationFailed(Refused first, Refused then) {
         return new Refused(
-                Code.UNDO_FAILED,
-                "the run failed with " + first.code() + " (" + first.detail()
-                        + ") and its compensation failed with " + then.code() + " (" + then.detail()
-                        + "); fix that and retry the run, which then continues the compensation");
+                        Code.UNDO_FAILED,
+                        "the run failed with " + first.code() + " (" + first.detail()
+                                + ") and its compensation failed with " + then.code() + " (" + then.detail()
+                                + "); fix that and retry the run, which then continues the compensation")
+                .at(then.stackTrace());
     }
 
     // The marker tells the next attempt to compensate. It has a new count of attempts.
@@ -194,7 +197,7 @@ final class RunCompletion {
         if (state == RunState.CANCELLED) {
             return Outcome.CANCELLED;
         }
-        return error != null ? error : new Done(value == null ? Json.of(null) : value);
+        return error != null ? error.withoutStackTrace() : new Done(value == null ? Json.of(null) : value);
     }
 
     private void reportToPage(LoadedRun loaded, Moment now, Out out) {

@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -94,6 +95,11 @@ public final class StoreInventory implements Inventory {
                         .filter(open -> !open.run().state().ended())
                         .toList(),
                 page.cursor() == null ? nextState : state + "." + page.cursor());
+    }
+
+    @Override
+    public Optional<OpenRun> run(String id) {
+        return await(OpenRun.readAlone(store, id));
     }
 
     @Override

@@ -176,7 +176,7 @@ final class SwitchedOff implements Outside {
             guide.skipsBody(code.resultType() != Void.class);
             return switch (recorded.outcome()) {
                 case Outcome.Done(var value) -> new OwnCode.Ending.Returned(value);
-                case Outcome.Refused(var error, var reason)
+                case Outcome.Refused(var error, var reason, var _)
                 when Code.REFUSED_BY_RULE.is(error) -> new OwnCode.Ending.Refused(reason);
                 case null, default ->
                     new OwnCode.Ending.Failed(Code.STEP_FAILED.id(), code.title() + " has not succeeded in production");

@@ -449,6 +449,8 @@ final class Trace implements Guide {
     private static JsonNode ending(@Nullable RunRecord run) {
         return run == null
                 ? Json.of(null)
-                : run.state() == RunState.COMPLETED ? Json.of(run.result()) : Json.of(run.error());
+                : run.state() == RunState.COMPLETED
+                        ? Json.of(run.result())
+                        : Json.of(run.error() == null ? null : run.error().withoutStackTrace());
     }
 }

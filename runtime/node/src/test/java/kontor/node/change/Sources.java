@@ -18,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.node.Businesses;
 import kontor.sdk.Business;
+import kontor.testkit.Rehearsal;
 import kontor.vocabulary.VocabularyProcessor;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,19 @@ public record Sources(Map<String, String> files) {
     private static final Map<Compilation, byte[]> JARS = new ConcurrentHashMap<>();
 
     private record Compilation(Map<String, String> files, String classPath) {}
+
+    /** Returns a rehearsal of the business. */
+    public Rehearsal rehearse(Path folder) {
+        var businesses = Businesses.load(List.of(jar(folder)));
+        var thread = Thread.currentThread();
+        var before = thread.getContextClassLoader();
+        thread.setContextClassLoader(businesses.loader());
+        try {
+            return Rehearsal.rehearse(businesses.classes().getLast());
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
 
     /** A vocabulary without nouns, and the name of its business. */
     public static Sources of(String pack, String business) {

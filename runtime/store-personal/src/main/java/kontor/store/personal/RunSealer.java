@@ -76,7 +76,7 @@ final class RunSealer {
     void see(Collection<String> keys, Outcome outcome) {
         var value = switch (outcome) {
             case Outcome.Done(var done) -> done;
-            case Outcome.Refused(var _, var detail) -> Json.of(detail);
+            case Outcome.Refused(var _, var detail, var _) -> Json.of(detail);
         };
         persons.see(keys, value);
     }
@@ -169,11 +169,21 @@ final class RunSealer {
     Outcome outcome(Outcome outcome, EntitySealer entities) {
         return switch (outcome) {
             case Outcome.Done(var value) -> new Outcome.Done(response(value, entities));
-            case Outcome.Refused(var code, var _)
+            case Outcome.Refused(var code, var _, var _)
             when code.equals(Erasure.RUN_ENDED) || code.equals(Erasure.RUN_FAILED) -> outcome;
-            case Outcome.Refused(var code, var detail) ->
-                new Outcome.Refused(code, response(Json.of(detail), entities).asText());
+            case Outcome.Refused(var code, var detail, var trace) ->
+                new Outcome.Refused(
+                        code,
+                        response(Json.of(detail), entities).asText(),
+                        trace == null ? null : stackTrace(trace, entities));
         };
+    }
+
+    // Its messages are shortened, so a personal value in them may not be recognizable.
+    private String stackTrace(String trace, EntitySealer entities) {
+        var found = new TreeSet<>(persons.behind(Json.of(trace)));
+        found.addAll(persons.behindAnything());
+        return seals.seal(keys(found, entities), trace);
     }
 
     private JsonNode response(JsonNode value, EntitySealer entities) {

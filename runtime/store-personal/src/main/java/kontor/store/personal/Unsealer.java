@@ -208,8 +208,14 @@ final class Unsealer {
     private Outcome outcome(Outcome stored) {
         return switch (stored) {
             case Outcome.Done(var value) -> new Outcome.Done(json(value));
-            case Outcome.Refused(var code, var detail) -> new Outcome.Refused(code, text(detail, Erasure.TEXT));
+            case Outcome.Refused(var code, var detail, var trace) ->
+                new Outcome.Refused(code, text(detail, Erasure.TEXT), trace == null ? null : stackTrace(trace));
         };
+    }
+
+    // No replay needs it, so its erasure does not count as that of a value.
+    private @Nullable String stackTrace(String stored) {
+        return new Unsealer(seals).json(Json.of(stored)).textValue();
     }
 
     private Outcome.@Nullable Refused error(Outcome.@Nullable Refused stored) {

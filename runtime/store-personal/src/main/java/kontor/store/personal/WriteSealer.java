@@ -214,7 +214,7 @@ final class WriteSealer {
     private Outcome outcome(Set<String> names, Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done(var value) -> new Outcome.Done(seals.seal(names, value));
-            case Outcome.Refused(var code, var detail) -> new Outcome.Refused(code, seals.seal(names, detail));
+            case Outcome.Refused(var code, var detail, var _) -> new Outcome.Refused(code, seals.seal(names, detail));
         };
     }
 
@@ -405,7 +405,8 @@ final class WriteSealer {
         return switch (stored) {
             case null -> Set.of();
             case Outcome.Done(var value) -> seals.namesIn(value);
-            case Outcome.Refused(var _, var detail) -> seals.namesIn(Json.of(detail));
+            case Outcome.Refused(var _, var detail, var trace) ->
+                seals.namesIn(Json.list().add(detail).add(trace));
         };
     }
 }

@@ -68,6 +68,18 @@ public interface EndedRunContract extends StoreUnderTest {
     }
 
     @Test
+    default void aFailedRunKeepsItsStackTrace() {
+        var message = message("m-1", "x", 1);
+        var run = run("r-1", 1, message, RunState.RUNNING, null);
+        var failed =
+                run.ended(RunState.FAILED, at(3), new Outcome.Refused("NO", "no", "Error\n\tat A.b(A.java:1)"), null);
+
+        record(1, 1, new ShardEvent.Accepted(message, List.of(run)), new ShardEvent.Moved(failed));
+
+        assertThat(got(store().parked("r-1")).orElseThrow().run()).isEqualTo(failed);
+    }
+
+    @Test
     default void theStepsOfARetryReplaceAndFollowThoseOfTheFailedAttempt() {
         var message = message("m-1", "x", 1);
         var run = run("r-1", 1, message, RunState.RUNNING, null);

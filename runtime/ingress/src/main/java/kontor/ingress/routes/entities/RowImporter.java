@@ -232,7 +232,7 @@ final class RowImporter {
             case Outcome.Done(var value) ->
                 throw new Refusal(
                         value.path("code").asText(), value.path("detail").asText(), WriteRoutes.problems(value));
-            case Outcome.Refused(var code, var detail) -> throw new KontorException(code, detail);
+            case Outcome.Refused(var code, var detail, var _) -> throw new KontorException(code, detail);
             case null ->
                 throw new KontorException(
                         Code.NODE_UNAVAILABLE,

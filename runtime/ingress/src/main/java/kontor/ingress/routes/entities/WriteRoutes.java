@@ -214,7 +214,7 @@ public final class WriteRoutes {
             return switch (admitted.answer()) {
                 case Outcome.Done(var value) when value.has(PendingErasure.MEMBER) -> pending(admitted, value);
                 case Outcome.Done(var value) -> answer(value);
-                case Outcome.Refused(var code, var detail) -> refused(code, detail, List.of());
+                case Outcome.Refused(var code, var detail, var _) -> refused(code, detail, List.of());
                 case null -> unanswered(admitted);
             };
         }

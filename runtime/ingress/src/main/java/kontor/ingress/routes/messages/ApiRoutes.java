@@ -93,7 +93,7 @@ public final class ApiRoutes {
             var admitted = context.submitter().submitAndWait(call, message);
             return switch (admitted.answer()) {
                 case Outcome.Done(var value) -> response(call, value);
-                case Outcome.Refused(var code, var detail) -> problem(code, detail);
+                case Outcome.Refused(var code, var detail, var _) -> problem(code, detail);
                 case null -> unanswered(admitted);
             };
         } catch (KontorException e) {

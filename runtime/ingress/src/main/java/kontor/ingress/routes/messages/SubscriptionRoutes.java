@@ -195,7 +195,7 @@ public final class SubscriptionRoutes {
         var admitted = context.submitter().submitAndWait(call, Admission.admitInternal(context.model(), inbound));
         return switch (admitted.answer()) {
             case Outcome.Done(var state) -> done(call, operation, state, status);
-            case Outcome.Refused(var code, var detail) -> Problems.ofRefusedVerb(code, detail);
+            case Outcome.Refused(var code, var detail, var _) -> Problems.ofRefusedVerb(code, detail);
             case null ->
                 Problems.of(
                         Code.ANSWER_TOO_LATE,

@@ -3,6 +3,7 @@ package kontor.ingress.routes.operations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Schema;
@@ -14,6 +15,7 @@ import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.RunLifecycle;
@@ -74,15 +76,21 @@ final class RunBranches {
     boolean undo(String parent, @Nullable String by) {
         var runs = Futures.await(context.store().run(parent)).stream()
                 .filter(found -> found.run().state() == RunState.CANCELLED)
-                .flatMap(found -> found.steps().stream())
-                .filter(step -> Branches.begin(step) && step.outcome() == null)
+                .flatMap(found -> of(parent, found.steps(), step -> step.outcome() == null).stream())
+                .toList();
+        long nested = runs.stream().filter(run -> undo(run, by)).count();
+        return nested + operate(runs, Operation.UNDO, by) > 0;
+    }
+
+    /** Returns the ids of the branches that some of a run's steps have started. */
+    List<String> of(String parent, List<StepRecord> steps, Predicate<StepRecord> wanted) {
+        return steps.stream()
+                .filter(step -> Branches.begin(step) && wanted.test(step))
                 .flatMap(step -> IntStream.range(0, Branches.count(step))
                         .boxed()
                         .flatMap(item -> runsOf(parent, step.index(), item)))
                 .map(RunBrief::id)
                 .toList();
-        long nested = runs.stream().filter(run -> undo(run, by)).count();
-        return nested + operate(runs, Operation.UNDO, by) > 0;
     }
 
     private Stream<RunBrief> runsOf(String parent, int step, int item) {

@@ -65,6 +65,9 @@ final class RunViews {
             List<Operation> allowed) {}
 
     record Details(
+            @Schema("The stack trace of the run's error") @Omitted @Nullable
+            String stackTrace,
+
             @Nullable CauseView cause,
             List<Step> steps,
             List<OperationView> operations,
@@ -87,6 +90,7 @@ final class RunViews {
             @Nullable JsonNode request,
             @Nullable JsonNode result,
             @Omitted @Nullable RefusalView error,
+            @Omitted @Nullable String stackTrace,
             String startedAt,
             @Nullable String endedAt,
             int attempts,
@@ -126,6 +130,7 @@ final class RunViews {
         var run = found.run();
         var reads = filter.missing(run) == null;
         var details = new Details(
+                stackTrace(run.error(), filter.missing(run)),
                 CauseView.of(found.cause()),
                 found.steps().stream()
                         .map(step -> step(step, filter.missing(run, step)))
@@ -198,6 +203,7 @@ final class RunViews {
                 missing == null ? step.request() : null,
                 missing == null && step.outcome() instanceof Outcome.Done(var value) ? value : null,
                 error(step.outcome(), missing),
+                stackTrace(step.outcome(), missing),
                 TimeText.of(step.startedAt()),
                 time(step.endedAt()),
                 step.attempts(),
@@ -207,6 +213,10 @@ final class RunViews {
     private static @Nullable RefusalView error(@Nullable Outcome outcome, @Nullable Permission missing) {
         var error = RefusalView.of(outcome);
         return error == null || missing == null ? error : new RefusalView(error.code(), "hidden; it needs " + missing);
+    }
+
+    private static @Nullable String stackTrace(@Nullable Outcome outcome, @Nullable Permission missing) {
+        return missing == null && outcome instanceof Outcome.Refused error ? error.stackTrace() : null;
     }
 
     private static @Nullable String release(String id) {

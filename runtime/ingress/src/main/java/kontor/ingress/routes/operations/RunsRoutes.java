@@ -3,6 +3,7 @@ package kontor.ingress.routes.operations;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
@@ -19,6 +20,7 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -78,6 +80,7 @@ public final class RunsRoutes {
                                 "state",
                                 "rule",
                                 "release",
+                                "runs:subject",
                                 "limit",
                                 "cursor")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
@@ -166,10 +169,18 @@ public final class RunsRoutes {
         var rule = query.text("rule");
         var filter = new RoleFilter(context, call);
         filter.requireRule(rule);
+        var subject = query.text("subject");
+        // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess
+        // them.
+        Predicate<RunRecord> isAbout = run -> run.isAbout(subject)
+                && filter.missing(run) == null
+                && (release == null || run.release().id().equals(release));
         var page = filter.page(
-                (limit, cursor) -> release == null
-                        ? context.store().runs(state, rule, limit, cursor)
-                        : context.store().runsOf(release, state, rule, limit, cursor),
+                (limit, cursor) -> subject != null
+                        ? context.store().runsMatching(isAbout, state, rule, limit, cursor)
+                        : release == null
+                                ? context.store().runs(state, rule, limit, cursor)
+                                : context.store().runsOf(release, state, rule, limit, cursor),
                 run -> filter.seesRule(run.rule()));
         var runs = page.items().stream().map(new RunViews(filter)::listed);
         return Reply.json(200, new Runs(runs.toList(), page.cursor()));

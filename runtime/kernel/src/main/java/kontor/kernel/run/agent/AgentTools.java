@@ -99,7 +99,7 @@ final class AgentTools {
             };
             switch (outcome) {
                 case Done(var value) -> result.set("result", value);
-                case Refused(var code, var detail) -> {
+                case Refused(var code, var detail, var _) -> {
                     var reason = Excerpts.cut(detail, MAX_REASON);
                     lastRefusal = tool + ": " + code + " " + reason;
                     result.putObject("error").put("code", code).put("detail", reason);
@@ -124,7 +124,7 @@ final class AgentTools {
                 call.path("arguments"),
                 switch (outcome) {
                     case Done(var value) -> Json.text(value);
-                    case Refused(var code, var _) -> "refused with " + code;
+                    case Refused(var code, var _, var _) -> "refused with " + code;
                 });
         return outcome;
     }

@@ -180,7 +180,7 @@ final class SendTool<P> implements AgentTool {
     private Outcome answer(Outcome outcome) {
         return switch (outcome) {
             case Done(var value) -> new Done(shown(value));
-            case Refused(var code, var detail)
+            case Refused(var code, var detail, var _)
             when Refusals.isAnswer(code, true) ->
                 new Refused(code, Code.REFUSED_BY_RULE.is(code) ? detail : Refusals.withoutDetails(code));
             // A command whose run has failed may be done in part, so the model must not try it again.

@@ -2,10 +2,12 @@ package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import kontor.kernel.Limits;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.provision.Secrets;
+import kontor.kernel.run.Refusals;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.EarlyAnswer;
 import kontor.sdk.KontorException;
@@ -21,7 +23,8 @@ public interface AttemptBody {
         try {
             return answered(answers, secrets);
         } catch (Throwable e) {
-            return new End.Threw(Code.RULE_THREW, Thrown.describe(e, secrets::struck));
+            return new End.Threw(
+                    Code.RULE_THREW.id(), Thrown.describe(e, secrets::struck), StackTraces.of(e, secrets::struck));
         }
     }
 
@@ -34,10 +37,11 @@ public interface AttemptBody {
         } catch (kontor.sdk.Refusal e) {
             return new End.Stopped(e.code(), Excerpts.detail(e, secrets));
         } catch (KontorException e) {
+            var trace = Refusals.isAnswer(e.code(), answers) ? null : StackTraces.of(e, secrets::struck);
             // The failure of the run that answered a command is recorded, so every retry would get it again.
             return Code.Area.RUNS.has(e.code())
-                    ? new End.Stopped(e.code(), Excerpts.detail(e, secrets))
-                    : new End.Threw(e.code(), Excerpts.detail(e, secrets));
+                    ? new End.Stopped(e.code(), Excerpts.detail(e, secrets), trace)
+                    : new End.Threw(e.code(), Excerpts.detail(e, secrets), trace);
         }
     }
 

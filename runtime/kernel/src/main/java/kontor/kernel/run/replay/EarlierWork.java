@@ -142,7 +142,7 @@ public final class EarlierWork {
 
     // A command whose run has failed was not refused: it may be done in part, and an operator may complete it.
     private static boolean wasRefused(StepRecord step) {
-        return step.outcome() instanceof Outcome.Refused(var code, var _)
+        return step.outcome() instanceof Outcome.Refused(var code, var _, var _)
                 && !step.hasGivenUp()
                 && (!StepKind.ASK.is(step) || Refusals.isAnswer(code, true));
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
@@ -304,14 +305,16 @@ public final class RunJournal {
     private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {
         var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
-            differs(match.difference(Doubts.without(before), kind, target, request));
-            finish(
-                    new End.Stopped(
-                            Code.REPLAY_DIFFERS,
-                            "the code behaves differently when it is replayed: step " + step + " was recorded as "
-                                    + brief(before.kind(), before.target(), before.request())
-                                    + ", now the code asks for " + brief(kind.word(), target, request)
-                                    + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run"));
+            if (trial != null) {
+                trial.differs(match.difference(Doubts.without(before), kind, target, request), before, target, request);
+            }
+            finish(new End.Stopped(
+                    Code.REPLAY_DIFFERS.id(),
+                    "the code behaves differently when it is replayed: step " + step + " was recorded as "
+                            + brief(before.kind(), before.target(), before.request())
+                            + ", now the code asks for " + brief(kind.word(), target, request)
+                            + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run",
+                    StackTraces.here()));
         }
         if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
             compensate();
@@ -381,7 +384,7 @@ public final class RunJournal {
         if (left != null) {
             differs("step " + next + " was " + StepMatch.brief(left.kind(), left.target()) + ", now the code "
                     + (end instanceof End.Returned ? "ends" : "fails") + " before it");
-        } else if (end instanceof End.Threw(var code, var _) && Code.BODY_MISFIT.is(code)) {
+        } else if (end instanceof End.Threw(var code, var _, var _) && Code.BODY_MISFIT.is(code)) {
             differs("the answer to step " + (next - 1) + " does not fit its new record");
         }
     }

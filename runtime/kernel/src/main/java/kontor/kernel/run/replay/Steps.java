@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.file.FileStore;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -453,8 +454,10 @@ public final class Steps {
             }
             return new Refused(e.code(), String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            journal.finish(
-                    new End.Threw(Code.CALL_FAILED, connector + "." + operation + " failed: " + Excerpts.brief(e)));
+            journal.finish(new End.Threw(
+                    Code.CALL_FAILED.id(),
+                    connector + "." + operation + " failed: " + Excerpts.brief(e),
+                    StackTraces.here()));
             throw new IllegalStateException("a finished run continued");
         }
     }

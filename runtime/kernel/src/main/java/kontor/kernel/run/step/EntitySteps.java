@@ -126,7 +126,7 @@ public final class EntitySteps {
                     List.of(require(noun, condition), new EntityCommand.Update(FieldChange.in(changed), false)));
             return outcome(ask(noun, id, command, step, hash));
         });
-        return outcome instanceof Refused(var code, var _) && NOT_MET.contains(code)
+        return outcome instanceof Refused(var code, var _, var _) && NOT_MET.contains(code)
                 ? NullNode.getInstance()
                 : Values.done(outcome);
     }
@@ -178,7 +178,7 @@ public final class EntitySteps {
             case Done(var value) ->
                 new EntityAnswer.Done(
                         value.isNull() ? null : value, value.path("version").asLong());
-            case Refused(var code, var detail) -> new EntityAnswer.Refused(code, detail, List.of());
+            case Refused(var code, var detail, var _) -> new EntityAnswer.Refused(code, detail, List.of());
         };
     }
 

@@ -3,6 +3,7 @@ package kontor.kernel.run.step;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -62,7 +63,7 @@ public final class OwnSteps {
                 before != null && before.outcome() != null ? before.outcome() : attempt(step, work, before, replaced);
         return switch (outcome) {
             case Done(var value) -> read(value, step, type);
-            case Refused(var code, var reason) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);
+            case Refused(var code, var reason, var _) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);
             case Refused refused -> throw refused.thrown();
         };
     }
@@ -73,7 +74,7 @@ public final class OwnSteps {
             try {
                 return new Done(host.provisions().settings().read(name, type));
             } catch (KontorException e) {
-                throw end(new End.Threw(e.code(), Excerpts.detail(e)));
+                throw end(new End.Threw(e.code(), Excerpts.detail(e), StackTraces.here()));
             }
         });
     }
@@ -160,10 +161,11 @@ public final class OwnSteps {
                 yield new Done(value);
             }
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
-            case Ending.Failed(var error, var detail)
-            when code.doubt().get() -> throw end(new End.Threw(error, detail + IN_DOUBT));
+            case Ending.Failed(var error, var detail, var trace)
+            when code.doubt().get() -> throw end(new End.Threw(error, detail + IN_DOUBT, trace));
             case Ending.Failed failed -> failed(step, failed, tried.failed());
-            case Ending.Faulty faulty -> throw end(new End.Stopped(faulty.code(), faulty.detail()));
+            case Ending.Faulty faulty ->
+                throw end(new End.Stopped(faulty.code(), faulty.detail(), orHere(faulty.stackTrace())));
         };
     }
 
@@ -180,18 +182,25 @@ public final class OwnSteps {
 
     private Outcome failed(OwnStep step, Ending.Failed failed, Tried tried) {
         var retry = step.policy().retry();
+        var trace = orHere(failed.stackTrace());
         if (retry == null) {
             if (step.kind() == StepKind.SQL) {
                 journal.addOpen(tried.notes(), tried.began(), tried.attempts());
             }
-            throw end(new End.Threw(failed.code(), failed.detail()));
+            throw end(new End.Threw(failed.code(), failed.detail(), trace));
         }
         if (tried.failures() >= retry.attempts()) {
             var attempts = tried.failures() == 1 ? "its only attempt" : tried.failures() + " attempts";
-            return recorded(new Refused(Code.STEP_GAVE_UP, "after " + attempts + ", " + failed.detail()), tried);
+            return recorded(
+                    new Refused(Code.STEP_GAVE_UP, "after " + attempts + ", " + failed.detail()).at(trace), tried);
         }
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
-        throw end(new End.Postponed(failed.code(), failed.detail(), retry.pause(tried.failures())));
+        throw end(new End.Postponed(failed.code(), failed.detail(), retry.pause(tried.failures()), trace));
+    }
+
+    // A body that has timed out has thrown nothing.
+    private static @Nullable String orHere(@Nullable String stackTrace) {
+        return stackTrace == null ? StackTraces.here() : stackTrace;
     }
 
     // At once: whatever the rule does next, no retry executes the body again.

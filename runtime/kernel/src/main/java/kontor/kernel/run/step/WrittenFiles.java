@@ -141,7 +141,7 @@ final class WrittenFiles {
         for (var file : FileIds.declared(noun.shape(), values).values()) {
             if (!held.contains(file)
                     && steps.callerFiles().isUnproven(file)
-                    && files.refusalOfUse(file) instanceof Outcome.Refused(var code, var detail)) {
+                    && files.refusalOfUse(file) instanceof Outcome.Refused(var code, var detail, var _)) {
                 return new EntityAnswer.Refused(code, detail, List.of());
             }
         }

@@ -1,0 +1,213 @@
+package kontor.node.change;
+
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import kontor.testkit.Rehearsal;
+import kontor.testkit.Replayed.Ending;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs of a node are exported, and replayed in the test kit with their own code and with edited code. */
+@Tag("slow")
+class ReplayTest {
+    private static final String SETTINGS = "kontor.shards = 4";
+
+    @TempDir
+    static Path folder;
+
+    private static Stage stage;
+    private static Operator till;
+
+    @BeforeAll
+    static void start() throws Exception {
+        stage = new Stage(folder, Till.SOURCES, SETTINGS);
+        till = stage.operator();
+    }
+
+    @AfterAll
+    static void stop() {
+        stage.close();
+    }
+
+    private static Path export(Operator from, String run) {
+        var file = folder.resolve(run + ".ndjson");
+        var said = kontor("export", "--run", run, "--out", file.toString(), "--url", from.url());
+        assertThat(said.exit()).as(said.err()).isZero();
+        return file;
+    }
+
+    private static Path failed(String verb) {
+        return export(till, Till.fail(till, verb, verb));
+    }
+
+    private static Rehearsal faulty() {
+        return Till.SOURCES.rehearse(folder);
+    }
+
+    private static Rehearsal fixed() {
+        return Till.FIXED.rehearse(folder);
+    }
+
+    private static Rehearsal edited(String old, String by) {
+        return Till.FIXED.edit(old, by).rehearse(folder);
+    }
+
+    @Test
+    void aFailedRunIsReproducedFixedAndRetriedToCompletion(@TempDir Path own) throws Exception {
+        try (var node = new Stage(own, Till.SOURCES, SETTINGS)) {
+            var run = Till.fail(node.operator(), "plain", "s-1");
+            var file = export(node.operator(), run);
+
+            assertThatThrownBy(() -> faulty().replay(file))
+                    .hasMessageContainingAll(run, "KON-5001", "till.Codes.read(Codes.java:", "\"7 EUR\"");
+            // The mail quotes the dice, so a step that was executed again would differ.
+            assertThat(fixed().replay(file).description()).endsWith("continues with step 2 (create Sale/s-1)");
+
+            node.deploy(Till.FIXED);
+            node.operator().write("POST", "/runs/" + run + "/retry", "");
+            assertThat(node.operator().awaitState(run, "completed").has("stackTrace"))
+                    .isFalse();
+            node.operator().awaitMails("till@example.com", List.of("Sale s-1"));
+        }
+    }
+
+    @Test
+    void editedCodeIsShownWhereItFirstDiffers() {
+        var file = failed("plain");
+
+        assertThatThrownBy(() -> edited("\"Sale \"", "\"Order \"").replay(file))
+                .hasMessageContainingAll("step 1 was send Email.send", "Sale plain", "Order plain", "(Till.java:13)");
+        assertThatThrownBy(() ->
+                        edited("var dice =", "if (true) return; var dice =").replay(file))
+                .hasMessageContaining("step 0 was step dice, now the code ends before it");
+    }
+
+    @Test
+    void theBodyOfAFailedStepIsExecutedOnlyIfItIsNamed() {
+        for (var file : List.of(failed("stepped"), failed("insistent"))) {
+            assertThatThrownBy(() -> fixed().replay(file)).hasMessageContainingAll("replay(file, ", "Codes.java");
+            assertThatThrownBy(() -> faulty().replay(file, "read")).hasMessageContainingAll("KON-2512", "Codes.java");
+            assertThat(fixed().replay(file, "read").ending()).isIn(Ending.CONTINUES, Ending.COMPLETED);
+        }
+    }
+
+    @Test
+    void aCompensatedRunIsReplayedUpToItsFailure() {
+        var file = failed("undone");
+
+        assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("Codes.java");
+        assertThat(fixed().replay(file).description()).endsWith("step 2 (update Sale/undone)");
+    }
+
+    @Test
+    void aParentBringsItsBranchesAndABranchItsParent() throws Exception {
+        var parent = Till.fail(till, "branched", "branched");
+        var branch = till.get("/runs?state=failed&rule=Till.branched")
+                .get("items")
+                .valueStream()
+                .filter(run -> run.has("parent"))
+                .map(run -> run.get("id").asText())
+                .findFirst()
+                .orElseThrow();
+        var whole = export(till, parent);
+        var part = export(till, branch);
+
+        assertThat(Files.readAllLines(whole)).hasSize(3);
+        for (var file : List.of(whole, part)) {
+            assertThatThrownBy(() -> faulty().replay(file)).hasMessageContainingAll("run " + branch, "Codes.java");
+        }
+        assertThat(fixed().replay(whole).description()).contains(parent, "when its branches are retried");
+        assertThat(fixed().replay(part).ending()).isEqualTo(Ending.COMPLETED);
+        fixed().resuming(whole)
+                .after(Duration.ofMinutes(1))
+                .thenNothingFails()
+                .then(world -> assertThat(world.runs())
+                        .extracting(run -> run.state().word())
+                        .containsOnly("completed"));
+    }
+
+    @Test
+    void theRowOfAnEachIsFoundByItsIdAndReplayedWithItsParent() {
+        till.write("POST", "/db/Sale", "{'id':'rows','amount':1}");
+        var parent = failed("rows");
+        var found = till.get("/runs?subject=rows&rule=Till.rows").get("items");
+        var row = export(
+                till,
+                found.get(0).has("parent")
+                        ? found.at("/0/id").asText()
+                        : found.at("/1/id").asText());
+
+        assertThat(found).hasSize(2);
+        assertThatThrownBy(() -> fixed().replay(parent)).hasMessageContaining("export by their own ids");
+        assertThatThrownBy(() -> faulty().replay(row)).hasMessageContaining("Codes.java");
+        assertThat(fixed().replay(row).ending()).isEqualTo(Ending.COMPLETED);
+    }
+
+    @Test
+    void aReplayDoesNotPassBeforeTheStepInWhichTheRunFailed() {
+        var file = failed("missing");
+
+        assertThatThrownBy(() -> faulty().replay(file))
+                .hasMessageContainingAll("get Sale/missing", "KON-2404", "resuming(file)");
+        faulty().resuming(file).thenFails("KON-2404");
+        edited("db.get($.Sale, sale.id())", "db.find($.Sale, sale.id())")
+                .resuming(file)
+                .thenNothingFails();
+    }
+
+    @Test
+    void completedRefusedSleepingAndCancelledRunsAreReplayedToo() {
+        var completed = till.send("Sale.price", "{'id':'p-1','code':'4'}");
+        var refused = till.send("Sale.price", "{'id':'p-2','code':''}");
+        var sleeping = till.send("Sale.slow", "{'id':'p-3','code':''}");
+        var cancelled = till.send("Sale.slow", "{'id':'p-4','code':''}");
+        till.awaitState(cancelled, "sleeping");
+        till.write("POST", "/runs/" + cancelled + "/cancel", "");
+        Map.of(completed, "completed", refused, "refused", sleeping, "sleeping", cancelled, "cancelled")
+                .forEach(till::awaitState);
+        var answered = export(till, completed);
+
+        assertThat(faulty().replay(answered).result()).hasToString("{\"id\":\"p-1\",\"amount\":8}");
+        assertThatThrownBy(() -> edited("* 2", "* 3").replay(answered)).hasMessageContainingAll(":8}", ":12}");
+        assertThatThrownBy(() -> edited("return new Sale", "sleep(days(1)); return new Sale")
+                        .replay(answered))
+                .hasMessageContaining("it had completed, now the code continues with step 0 (sleep)");
+        assertThat(faulty().replay(export(till, refused)).ending()).isEqualTo(Ending.REFUSED);
+        assertThat(faulty().replay(export(till, sleeping)).ending()).isEqualTo(Ending.CONTINUES);
+        assertThat(faulty().replay(export(till, cancelled)).ending()).isEqualTo(Ending.CONTINUES);
+    }
+
+    @Test
+    void aFailedKeyAndAnyMemberOfAFailedBatchAreReproduced() {
+        var first = till.send("Sale.batched", "{'id':'b-1','code':'1'}");
+        var second = till.send("Sale.batched", "{'id':'b-2','code':'7 EUR'}");
+        Operator.await(() -> till.get("/runs?state=failed&rule=Till.batched").get("items"), runs -> !runs.isEmpty());
+
+        for (var file : List.of(failed("keyed"), export(till, first), export(till, second))) {
+            assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("till.Codes.read");
+            assertThat(fixed().replay(file).ending()).isEqualTo(Ending.COMPLETED);
+        }
+    }
+
+    @Test
+    void mistakesOfTheReaderAreNamed() throws Exception {
+        var file = failed("asks");
+        var empty = Files.createFile(folder.resolve("empty.ndjson"));
+
+        assertThat(kontor("export", "--run", "r-none", "--url", till.url()).err())
+                .contains("there is no run 'r-none'");
+        assertThatThrownBy(() -> faulty().replay(empty)).hasMessageContaining("has no run");
+        assertThatThrownBy(() -> Choir.then("").rehearse(folder).replay(file))
+                .hasMessageContaining("Till.asks, which the rehearsed businesses do not have");
+    }
+}

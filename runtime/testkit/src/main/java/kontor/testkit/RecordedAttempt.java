@@ -1,0 +1,142 @@
+package kontor.testkit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import kontor.kernel.guard.StackTraces;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.OwnCode;
+import kontor.kernel.run.Precedent;
+import kontor.kernel.run.Provisions;
+import kontor.kernel.run.ReplayHost;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.Ticket;
+import kontor.kernel.run.replay.Excerpts;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Executes a rule against the record of one run, up to its first step without an outcome. It has no time limit, for a debugger's sake. */
+final class RecordedAttempt extends ReplayHost implements Precedent {
+    private static final int MAX_REQUEST = 2_000;
+
+    private final Provisions provisions;
+    private final Set<String> executed;
+    private final CompletableFuture<Stop> stop = new CompletableFuture<>();
+    private boolean hasExecuted;
+
+    /** Where the code has stopped. A {@code place} lists the business's frames. */
+    sealed interface Stop {
+        record Returned(JsonNode value) implements Stop {}
+
+        record Failed(Refused error) implements Stop {}
+
+        record Differs(String reason, @Nullable String place) implements Stop {}
+
+        /** {@code afterExecution} is true if the body of a step was executed on the way. */
+        record Reached(
+                int index,
+                StepKind kind,
+                String target,
+                boolean afterExecution,
+                @Nullable String place) implements Stop {}
+    }
+
+    private RecordedAttempt(Model model, OpenRun open, Provisions provisions, Set<String> executed) {
+        super(model, open.run().startedAt());
+        this.provisions = provisions;
+        this.executed = executed;
+    }
+
+    /** {@code executed} names the steps whose bodies are executed if they have no outcome. */
+    static Stop of(Model model, OpenRun open, Provisions provisions, Set<String> executed) {
+        var attempt = new RecordedAttempt(model, open, provisions, executed);
+        var run = open.run().uncancelled().in(RunState.RUNNING);
+        Thread.ofVirtual()
+                .name("replay of " + run.id())
+                .uncaughtExceptionHandler((_, failure) -> attempt.stop.completeExceptionally(failure))
+                .start(() -> attempt.replay(new Ticket(run, open.message(), open.steps(), false)));
+        return attempt.stop.join();
+    }
+
+    private void stop(Stop at) {
+        stop.complete(at);
+        abandonThread();
+    }
+
+    @Override
+    public void fits() {
+        // The code continues to its end, or to its next step.
+    }
+
+    @Override
+    public void differs(String reason) {
+        stop(new Stop.Differs(reason, StackTraces.here()));
+    }
+
+    @Override
+    public void differs(String reason, StepRecord recorded, String target, JsonNode request) {
+        // The request of the business's own code holds only the runtime's notes.
+        var was = StepKind.of(recorded).isOwnCode() ? Json.object() : recorded.request();
+        differs(reason + "\n  recorded: " + shown(recorded.target(), was) + "\n  now:      " + shown(target, request));
+    }
+
+    private static String shown(String target, JsonNode request) {
+        return Excerpts.cut((target + " " + Json.text(request)).strip(), MAX_REQUEST);
+    }
+
+    @Override
+    public Precedent precedent() {
+        return this;
+    }
+
+    @Override
+    public void begins(int index, StepKind kind, String target, JsonNode request, String hash) {
+        if (!kind.isOwnCode() || !executed.contains(target)) {
+            stop(new Stop.Reached(index, kind, target, hasExecuted, StackTraces.here()));
+        }
+    }
+
+    @Override
+    public Provisions provisions() {
+        return provisions;
+    }
+
+    @Override
+    public void record(Progress progress) {
+        // Only the steps that are executed record anything, and no store keeps it.
+    }
+
+    @Override
+    public OwnCode.Ending execute(OwnCode code) {
+        hasExecuted = true;
+        // The body must not see the run, which belongs to this thread.
+        var ending = CompletableFuture.supplyAsync(code::execute, Thread::startVirtualThread)
+                .join();
+        if (ending instanceof OwnCode.Ending.Failed(var error, var detail, var trace)) {
+            stop(new Stop.Failed(new Refused(error, detail, trace)));
+        }
+        return ending;
+    }
+
+    @Override
+    public void finish(Progress progress, End end) {
+        stop(
+                switch (end) {
+                    case End.Returned(var value) -> new Stop.Returned(value);
+                    case End.Undone _ -> new Stop.Returned(Json.of(null));
+                    case End.Threw(var code, var detail, var trace) ->
+                        new Stop.Failed(new Refused(code, detail, trace));
+                    case End.Stopped(var code, var detail, var trace) ->
+                        new Stop.Failed(new Refused(code, detail, trace));
+                    case End.Postponed(var code, var detail, var _, var trace) ->
+                        new Stop.Failed(new Refused(code, detail, trace));
+                    case End.Blocked(var code, var detail) -> new Stop.Failed(new Refused(code, detail));
+                    case End.Unreachable(var detail) -> new Stop.Failed(new Refused(Code.UNREACHABLE, detail));
+                });
+    }
+}

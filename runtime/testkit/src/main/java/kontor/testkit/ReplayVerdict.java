@@ -1,0 +1,153 @@
+package kontor.testkit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Objects;
+import java.util.Set;
+import kontor.kernel.flow.MergedRun;
+import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.Translation;
+import kontor.kernel.run.Branches;
+import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Refusals;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
+import kontor.sdk.spi.Code;
+import kontor.testkit.RecordedAttempt.Stop;
+import kontor.testkit.Replayed.Ending;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the end of a replay with the recorded run. A replay must not pass while it has only stopped short of the run's failure. */
+final class ReplayVerdict {
+    /** The errors that a rule's own code causes, or its release. Any other arises in a step. */
+    private static final Set<String> OF_CODE = Code.ids(
+            Code.RULE_THREW,
+            Code.REFUSED_BY_RULE,
+            Code.BODY_MISFIT,
+            Code.STALLED,
+            Code.FLOW_KEY_FAILED,
+            Code.REPLAY_DIFFERS,
+            Code.CHANGED_DURING_STEP,
+            Code.RELEASE_OUTDATED,
+            Code.CANCELLED_WITH_UNDO,
+            Code.BRANCH_STOPPED);
+
+    private final Model model;
+    private final OpenRun open;
+    private final RunRecord run;
+    private final boolean mustPass;
+    private final boolean awaitsBranches;
+
+    /** {@code awaitsBranches} is true if the run has failed because of branches, whose replays have passed. */
+    ReplayVerdict(Model model, OpenRun open, boolean mustPass, boolean awaitsBranches) {
+        this.model = model;
+        this.open = open;
+        this.run = open.run();
+        this.mustPass = mustPass;
+        this.awaitsBranches = awaitsBranches;
+    }
+
+    Replayed on(Stop stop) {
+        var newer =
+                run.result() == null ? "" : run.result().path("supersededBy").asText();
+        if (MergedRun.supersededBy(newer).equals(run.result())) {
+            throw failure("was superseded by a newer message; export the run " + newer, null);
+        }
+        return switch (stop) {
+            case Stop.Differs(var reason, var place) -> throw differs(reason, place);
+            case Stop.Failed(var error) -> failed(error);
+            case Stop.Returned(var value) -> returned(value);
+            case Stop.Reached next -> reached(next);
+        };
+    }
+
+    private Replayed failed(Refused error) {
+        boolean isSame = run.error() != null && run.error().code().equals(error.code());
+        if (isSame && awaitsBranches) {
+            return passed(Ending.CONTINUES, null, "continues when its branches are retried, which now pass");
+        }
+        if (isSame && !mustPass) {
+            return passed(Ending.CONTINUES, null, "fails as it did, without failing its parent");
+        }
+        if (isSame && run.state() == RunState.REFUSED && Refusals.isAnswer(error.code(), true)) {
+            return passed(Ending.REFUSED, null, "is refused as it was: " + error.detail());
+        }
+        var advice = Code.STEP_GAVE_UP.is(error.code())
+                ? "\nThis is the step's recorded failure. To execute its body, pass its name: replay(file, \"name\")"
+                : "";
+        throw failure("fails with " + error.code() + ": " + error.detail() + advice, error.stackTrace());
+    }
+
+    private Replayed returned(JsonNode value) {
+        var error = run.error();
+        if (error != null && Code.ROWS_FAILED.is(error.code())) {
+            throw failure(
+                    "has failed because of its rows, whose runs you export by their own ids: " + error.detail(), null);
+        }
+        var now = comparable(value);
+        if (run.state() == RunState.COMPLETED && !Equivalence.test(comparable(Json.of(run.result())), now)) {
+            throw differs("its result was " + Json.text(Json.of(run.result())) + ", now it is " + Json.text(now), null);
+        }
+        return passed(Ending.COMPLETED, value, "completes");
+    }
+
+    private JsonNode comparable(JsonNode result) {
+        if (run.row() != null) {
+            return result.has(Branches.VALUE) ? result.get(Branches.VALUE) : result;
+        }
+        var verb = model.verb(run.type());
+        return verb == null || verb.reply() == null
+                ? result
+                : verb.withoutSecrets(Translation.known(verb.reply(), result));
+    }
+
+    private Replayed reached(Stop.Reached next) {
+        var step = "step " + next.index() + " (" + (next.kind().word() + " " + next.target()).strip() + ")";
+        if (run.state() == RunState.COMPLETED && !next.afterExecution()) {
+            throw differs("it had completed, now the code continues with " + step, next.place());
+        }
+        if (mustPass && !next.afterExecution() && hasFailedInNextStep()) {
+            var error = Objects.requireNonNull(run.error());
+            var advice = next.kind().isOwnCode()
+                    ? "To execute its body, with any calls that it makes: replay(file, \"" + next.target() + "\")"
+                    : "To continue the run in a rehearsal, with rows and stubs of your choice: resuming(file)";
+            throw failure(
+                    "reaches " + step + ", which a replay does not execute. There it failed with " + error.code() + ": "
+                            + error.detail() + "\n" + advice,
+                    error.stackTrace() == null ? next.place() : error.stackTrace());
+        }
+        return passed(Ending.CONTINUES, null, "fits its record, and continues with " + step);
+    }
+
+    private boolean hasFailedInNextStep() {
+        var error = run.error();
+        if (error == null || OF_CODE.contains(error.code()) || awaitsBranches) {
+            return false;
+        }
+        // The code has handled a recorded failure that it used to pass on.
+        var last = open.steps().isEmpty() ? null : open.steps().getLast();
+        return last == null
+                || !(last.outcome() instanceof Refused refused
+                        && !StepKind.UNDOING.is(last)
+                        && refused.code().equals(error.code()));
+    }
+
+    private Replayed passed(Ending ending, @Nullable JsonNode result, String how) {
+        return new Replayed(ending, result, title() + " " + how);
+    }
+
+    private AssertionError differs(String reason, @Nullable String place) {
+        return failure("differs from its record: " + reason, place);
+    }
+
+    private AssertionError failure(String what, @Nullable String stackTrace) {
+        return new AssertionError(title() + " " + what + (stackTrace == null ? "" : "\n" + stackTrace + "\n"));
+    }
+
+    private String title() {
+        return "run " + run.id() + " of " + run.rule();
+    }
+}
