@@ -31,6 +31,9 @@ final class Delegation {
     /** The node's copy lacks the test frameworks, which a release's own copy finds in its jars. */
     private static final List<String> TESTKIT = List.of("kontor/testkit/", "kontor/virtual/");
 
+    /** A class, and the system property with which Spring Boot chooses its implementation. */
+    private static final String SPRING_LOGGING = "org.springframework.boot.logging.LoggingSystem";
+
     private final ClassSources own;
     private final List<String> shared =
             new ArrayList<>(List.of("kontor/", JarLayout.SERVICES + "kontor.", "org/jspecify/annotations/"));
@@ -48,6 +51,13 @@ final class Delegation {
                         ? own.has("org/slf4j/spi/SLF4JServiceProvider.class")
                         : own.has("org/slf4j/impl/StaticLoggerBinder.class")
                                 && !own.has("org/slf4j/spi/SLF4JServiceProvider.class"));
+    }
+
+    /** Spring Boot would configure the node's own Logback, and so remove the filter that keeps secrets out of the log. */
+    void protectLog() {
+        if (sharesLog && own.has(SPRING_LOGGING.replace('.', '/') + ".class")) {
+            System.getProperties().putIfAbsent(SPRING_LOGGING, "none");
+        }
     }
 
     private static boolean hasNewerJacksonAnnotations(ClassSources own) throws IOException {

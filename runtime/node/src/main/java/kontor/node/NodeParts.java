@@ -57,20 +57,24 @@ record NodeParts(
         ownership.claimStorage();
         var vendors = Vendors.open(config);
         opened.push(vendors::close);
+        var calls = StagingCalls.of(config, ownership.identity());
         var deployments = new Deployments(
                 config,
                 store,
                 candidate,
                 new NodeDatabases(config, store, meters)::open,
                 files.open(store),
-                () -> entry.admit(store, ownership.identity(), keys));
+                () -> entry.admit(store, ownership.identity(), keys),
+                () -> !paused
+                        && calls.allowSteps()
+                        && !new StoredPause(store, PekkoNode.CLOCK).state().paused());
         opened.push(deployments::close);
         Logs.strike(deployments.provisions().secrets());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);
         opened.push(webhooks::close);
         var pause = StoredPause.ofNode(store, paused, inCluster);
         opened.push(pause::close);
-        pause.limitCalls(StagingCalls.of(config, ownership.identity()));
+        pause.limitCalls(calls);
         return new NodeParts(store, ownership, links, files, presence, keys, vendors, deployments, webhooks, pause);
     }
 

@@ -36,6 +36,7 @@ final class ReleaseClassLoader extends URLClassLoader implements ReleaseContext 
         this.files = files;
         this.sources = files.sources();
         this.delegation = new Delegation(sources);
+        delegation.protectLog();
         this.unloading = new Unloading(this, files);
     }
 

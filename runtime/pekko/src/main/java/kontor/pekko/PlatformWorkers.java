@@ -6,22 +6,33 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.guard.Workers;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The workers of a node. They are platform threads, which have a processor time, and hold no carrier when they loop. */
 public final class PlatformWorkers implements Workers {
     /** The workers of this process. Idle ones end after a minute. */
-    public static final Workers SHARED = new PlatformWorkers();
+    public static final Workers SHARED = new PlatformWorkers(Executors.newCachedThreadPool(threads()));
+
+    /** A new thread for each task, for code whose thread-local values would keep its release loaded. */
+    @ApiStatus.Internal
+    public static final Workers SINGLE_USE = new PlatformWorkers(Executors.newThreadPerTaskExecutor(threads()));
 
     /** Almost every call ends within this time, and is not worth a spare thread for the caller's pool. */
     private static final Duration PROMPT = Duration.ofMillis(10);
 
-    private final Executor pool = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("kontor-guarded-", 1).factory());
+    private final Executor pool;
 
-    private PlatformWorkers() {}
+    private PlatformWorkers(Executor pool) {
+        this.pool = pool;
+    }
+
+    private static ThreadFactory threads() {
+        return Thread.ofPlatform().daemon().name("kontor-guarded-", 1).factory();
+    }
 
     @Override
     public void execute(Runnable task) {

@@ -478,7 +478,15 @@ public final class Do {
      * {@link AutoCloseable}, it is closed when the release is no longer used.
      */
     public static <T> Supplier<T> resource(Opener<T> opener) {
-        return new ReleaseResource<>(opener);
+        return new ReleaseResource<>(opener, ReleaseResource.Start.AT_FIRST_USE);
+    }
+
+    /**
+     * Declares a {@link #resource} that a node opens before the release takes traffic, such as a Spring context. If that fails, the
+     * deployment is refused (KON-1141). It must be in a field of a business. Rehearsals open it at its first use.
+     */
+    public static <T> Supplier<T> eagerResource(Opener<T> opener) {
+        return new ReleaseResource<>(opener, ReleaseResource.Start.BEFORE_TRAFFIC);
     }
 
     // --- branches
@@ -536,6 +544,47 @@ public final class Do {
     public static <T, R extends @Nullable Object> R first(
             SequencedCollection<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
         return Run.current().first(new ArrayList<>(items), type, options, branch);
+    }
+
+    // The Kotlin compiler does not treat a list as a SequencedCollection.
+
+    /** Like {@link #all(SequencedCollection, Class, Answer)}. */
+    public static <T, R extends @Nullable Object> List<R> all(List<T> items, Class<R> type, Answer<T, R> branch) {
+        return all((SequencedCollection<T>) items, type, branch);
+    }
+
+    /** Like {@link #all(SequencedCollection, Class, Duration, Answer)}. */
+    public static <T, R extends @Nullable Object> List<R> all(
+            List<T> items, Class<R> type, Duration timeout, Answer<T, R> branch) {
+        return all((SequencedCollection<T>) items, type, timeout, branch);
+    }
+
+    /** Like {@link #all(SequencedCollection, Class, Branching, Answer)}. */
+    public static <T, R extends @Nullable Object> List<R> all(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return all((SequencedCollection<T>) items, type, options, branch);
+    }
+
+    /** Like {@link #first(SequencedCollection, Class, Answer)}. */
+    public static <T, R extends @Nullable Object> R first(List<T> items, Class<R> type, Answer<T, R> branch) {
+        return first((SequencedCollection<T>) items, type, branch);
+    }
+
+    /** Like {@link #first(SequencedCollection, Class, Duration, Answer)}. */
+    public static <T, R extends @Nullable Object> R first(
+            List<T> items, Class<R> type, Duration timeout, Answer<T, R> branch) {
+        return first((SequencedCollection<T>) items, type, timeout, branch);
+    }
+
+    /** Like {@link #first(SequencedCollection, Class, Branching, Answer)}. */
+    public static <T, R extends @Nullable Object> R first(
+            List<T> items, Class<R> type, Branching options, Answer<T, R> branch) {
+        return first((SequencedCollection<T>) items, type, options, branch);
+    }
+
+    /** Like {@link #all(SequencedCollection, Branching, Body)}. */
+    public static <T> void all(List<T> items, Branching options, Body<T> branch) {
+        all((SequencedCollection<T>) items, options, branch);
     }
 
     /** Limits how many branches of {@code all} or {@code first} are under way; the default is 100. */

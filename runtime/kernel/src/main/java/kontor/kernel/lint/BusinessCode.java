@@ -2,6 +2,7 @@ package kontor.kernel.lint;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import kontor.kernel.where.Wanted;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.EagerResource;
 import kontor.sdk.words.Index;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class BusinessCode {
     private final Model model;
     private final List<Need> needs;
     private final Policies policies;
+    private final Map<String, EagerResource> eagerResources = new LinkedHashMap<>();
     private final RuleFacts facts;
     private final Supplier<OutsideScan> scan;
     private @Nullable List<OutsideCall> outside;
@@ -61,7 +64,7 @@ public final class BusinessCode {
                         .map(Class::getClassLoader)
                         .orElse(null));
         this.scan = () -> new OutsideScan(businesses, classes);
-        this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read)
+        this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll)
                 .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)))
                 .withoutUndoIn(facts.undos().rulesWithoutUndo(own));
         this.policies = new Policies(model);
@@ -86,6 +89,12 @@ public final class BusinessCode {
     @ApiStatus.Internal
     public Policies policies() {
         return policies;
+    }
+
+    /** Returns the resources that a node opens before this code takes traffic, by the names of their fields. */
+    @ApiStatus.Internal
+    public Map<String, EagerResource> eagerResources() {
+        return eagerResources;
     }
 
     /** Returns the names that the code expects in the configuration. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.Names;
 import kontor.kernel.flow.FlowControls;
@@ -21,12 +22,14 @@ import kontor.sdk.Rule;
 import kontor.sdk.Subject;
 import kontor.sdk.builtin.AgentExchange;
 import kontor.sdk.spi.Code;
+import kontor.sdk.spi.EagerResource;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Trigger;
 import kontor.sdk.words.Verb;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the model of a node from its vocabularies and businesses, and refuses inconsistent ones. */
@@ -37,6 +40,7 @@ public final class ModelBuilder {
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
     private final Map<String, Policy> policies = new LinkedHashMap<>();
+    private final Map<String, EagerResource> resources = new LinkedHashMap<>();
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
     private final NumberingWords numbering;
@@ -69,6 +73,16 @@ public final class ModelBuilder {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> classes,
             BiFunction<String, Object, String> fingerprint) {
+        return buildNaming(indexes, classes, fingerprint, _ -> {});
+    }
+
+    /** Also passes on the eager resources by name, in the order of their declarations. */
+    @ApiStatus.Internal
+    public static Model buildNaming(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> classes,
+            BiFunction<String, Object, String> fingerprint,
+            Consumer<Map<String, EagerResource>> eager) {
         var builder = new ModelBuilder(fingerprint, indexes);
         indexes.forEach(builder::vocabulary);
         builder.semanticSearch();
@@ -88,6 +102,7 @@ public final class ModelBuilder {
                 alone,
                 Set.of());
         builder.lineage.refuseAmbiguity(model);
+        eager.accept(builder.resources);
         return model;
     }
 
@@ -217,6 +232,7 @@ public final class ModelBuilder {
         }
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
         found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
+        resources.putAll(found.resources());
         found.policies().forEach((name, policy) -> {
             if (policies.put(name, policy) != null) {
                 throw new KontorException(

@@ -11,12 +11,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Collector;
+import kontor.sdk.spi.EagerResource;
 
 /** Finds the rules and policies in the fields of a business and of its nested classes. */
 final class RuleFields {
@@ -25,11 +27,17 @@ final class RuleFields {
     private final List<List<String>> names = new ArrayList<>();
     private final Map<String, Policy> policies = new TreeMap<>();
 
+    private final Map<String, EagerResource> resources = new LinkedHashMap<>();
+
     private RuleFields() {}
 
-    /** A business and its rules and policies by name, with all names of each rule, oldest first. */
+    /** A business and its rules, policies and eager resources by name, with all names of each rule, oldest first. */
     record BusinessRules(
-            Business business, Map<String, Rule> rules, List<List<String>> names, Map<String, Policy> policies) {}
+            Business business,
+            Map<String, Rule> rules,
+            List<List<String>> names,
+            Map<String, Policy> policies,
+            Map<String, EagerResource> resources) {}
 
     static BusinessRules of(Class<? extends Business> type) {
         var fields = new RuleFields();
@@ -41,7 +49,7 @@ final class RuleFields {
             return business;
         });
         fields.refuseUnassigned(type, collected.made());
-        return new BusinessRules(collected.value(), fields.rules, fields.names, fields.policies);
+        return new BusinessRules(collected.value(), fields.rules, fields.names, fields.policies, fields.resources);
     }
 
     private void nested(Class<?> outer, List<String> paths) {
@@ -85,6 +93,24 @@ final class RuleFields {
             } else if (Policy.class.isAssignableFrom(field.getType())) {
                 policies.put(paths.getLast() + "." + field.getName(), (Policy)
                         value(field, holder, "policy", "Policy.forRole(...)"));
+            }
+        }
+        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+            readResources(owner, holder, paths.getLast());
+        }
+    }
+
+    private void readResources(Class<?> owner, Object holder, String path) {
+        for (var field : owner.getDeclaredFields()) {
+            try {
+                if (field.getType() == Supplier.class
+                        && field.trySetAccessible()
+                        && field.get(holder) instanceof EagerResource resource
+                        && resource.register()) {
+                    resources.put(path + "." + field.getName(), resource);
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(e);
             }
         }
     }

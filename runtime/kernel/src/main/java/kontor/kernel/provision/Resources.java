@@ -1,7 +1,7 @@
 package kontor.kernel.provision;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +10,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.sdk.Lambdas.Opener;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * stays open while its release is the newest or a step uses that release's resources.
  */
 public final class Resources {
-    private final Map<String, OfRelease> releases = new HashMap<>();
+    /** By a rule, which all models of one class loader share. The same release may be loaded again, with other classes. */
+    private final IdentityHashMap<RuleModel, OfRelease> releases = new IdentityHashMap<>();
 
     /**
      * A resource that nothing uses any more.
@@ -43,6 +46,10 @@ public final class Resources {
         private @Nullable Object value;
     }
 
+    private static RuleModel key(Model release) {
+        return release.rules().iterator().next();
+    }
+
     /** Returns a lease, which keeps a release's resources open from its first use until it is closed. */
     public Lease lease(Model release) {
         return new Lease(release);
@@ -61,7 +68,7 @@ public final class Resources {
             synchronized (Resources.this) {
                 var resources = held;
                 if (resources == null) {
-                    resources = releases.computeIfAbsent(release.release(), _ -> new OfRelease(release));
+                    resources = releases.computeIfAbsent(key(release), _ -> new OfRelease(release));
                     resources.leases++;
                     held = resources;
                 }
@@ -112,6 +119,20 @@ public final class Resources {
     }
 
     /** Forgets the resources of older releases that no step is using, and returns them in the order of closing. */
+    @ApiStatus.Internal
+    public synchronized List<Retired> retireOthers(Model newest) {
+        var kept = releases.get(key(newest));
+        return retire(releases.values().stream()
+                .filter(one -> one.leases == 0 && !one.equals(kept))
+                .toList());
+    }
+
+    /**
+     * Forgets the unused resources of all releases with another id.
+     *
+     * @deprecated it keeps those of an earlier loading of the same release
+     */
+    @Deprecated
     public synchronized List<Retired> retireBefore(String newest) {
         return retire(releases.values().stream()
                 .filter(one -> one.leases == 0 && !one.model.release().equals(newest))

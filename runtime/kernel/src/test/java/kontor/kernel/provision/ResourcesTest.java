@@ -24,13 +24,15 @@ class ResourcesTest {
 
     @Test
     void theResourceOfAnOlderReleaseStaysOpenUntilItsLastStepHasEnded() {
-        var step = resources.lease(release("old"));
+        var old = release("old");
+        var reloaded = release("old");
+        var step = resources.lease(old);
         var pool = step.get("pool", () -> new StringReader(""));
 
-        assertThat(resources.retireBefore("new")).isEmpty();
+        assertThat(resources.retireOthers(reloaded)).isEmpty();
         step.close();
-        assertThat(resources.retireBefore("old")).isEmpty();
-        assertThat(resources.retireBefore("new"))
+        assertThat(resources.retireOthers(old)).isEmpty();
+        assertThat(resources.retireOthers(reloaded))
                 .extracting(Resources.Retired::resource)
                 .containsExactly(pool);
         assertThat(resources.retireAll()).isEmpty();

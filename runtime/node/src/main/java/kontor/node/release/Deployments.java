@@ -2,6 +2,7 @@ package kontor.node.release;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import kontor.ingress.Deployed;
 import kontor.kernel.file.NoFiles;
 import kontor.kernel.file.ServedFiles;
 import kontor.kernel.model.Model;
+import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
@@ -34,6 +37,7 @@ import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +58,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final LiveModel live;
     private final Provisions provisions;
     private final ServedFiles files;
+    private final ResourceStarter resources;
     private final ChangeReport firstReport;
     private final CompletableFuture<String> lost = new CompletableFuture<>();
     private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
@@ -80,17 +85,22 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
             Candidate first,
             Function<Secrets, Databases> databases,
             ServedFiles files) {
-        this(config, store, first, databases, files, () -> {});
+        this(config, store, first, databases, files, () -> {}, () -> true);
     }
 
-    /** Deploys a node's first release if {@code admit} returns, which is called after the checks and before any change. */
+    /**
+     * Deploys a node's first release if {@code admit} returns, which is called after the checks and before any change. Eager resources
+     * are opened only while {@code executesSteps} is true.
+     */
+    @ApiStatus.Internal
     public Deployments(
             NodeConfig config,
             JournalStore store,
             Candidate first,
             Function<Secrets, Databases> databases,
             ServedFiles files,
-            Runnable admit) {
+            Runnable admit,
+            BooleanSupplier executesSteps) {
         this.files = files;
         this.config = config;
         this.store = store;
@@ -100,8 +110,8 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         this.inventory =
                 new StoreInventory(store, releases, true, config.provisions().names());
         this.loader = new ReleaseLoader(releases, config.data());
-        var result = new Rollout(config, store, releases, new StoreInventory(store, releases, false))
-                .deploy(first, admit, () -> {});
+        this.resources = new ResourceStarter(provisions, executesSteps);
+        var result = deployFirst(first, admit);
         this.firstReport = result.report();
         this.running = running(new ReleaseLoader.Loaded(first.businesses, first.code), result.catalog());
         this.live = new LiveModel(result.model(), this);
@@ -110,6 +120,16 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         every(IDLE, SWEEP, () -> sweep(PekkoNode.CLOCK.instant()));
         if (store.shared()) {
             every(Duration.ZERO, Duration.ofSeconds(1), this::follow);
+        }
+    }
+
+    private Rollout.Result deployFirst(Candidate first, Runnable admit) {
+        try {
+            return new Rollout(config, store, releases, new StoreInventory(store, releases, false), resources)
+                    .deploy(first, admit, () -> {});
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
     }
 
@@ -177,7 +197,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     public synchronized ChangeReport deploy(Candidate candidate) {
         var paused = new AtomicBoolean();
         try {
-            var result = new Rollout(config, store, releases, inventory).deploy(candidate, () -> {}, () -> {
+            var result = new Rollout(config, store, releases, inventory, resources).deploy(candidate, () -> {}, () -> {
                 paused.set(true);
                 live.pause();
             });
@@ -189,6 +209,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
                 // A new instance, so that entities loaded in the meantime are reloaded.
                 live.resume(live.get().in(live.get().deployment()));
             }
+            worker.execute(this::closeOlderResources);
             throw e;
         }
     }
@@ -204,6 +225,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         try {
             var release = id.equals(live.get().release()) ? running.release() : loader.get(id);
             var model = releases.model(id, release.code, catalog);
+            resources.startIfPossible(release.code, model);
             live.pause();
             store.adopt(model);
             store.refill(running.since());
@@ -232,7 +254,12 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     }
 
     private void closeOlderResources() {
-        ResourceCloser.close(provisions.resources().retireBefore(live.get().release()));
+        ResourceCloser.close(retireOlderResources());
+    }
+
+    // Not during a deployment, which has opened the resources of a release that does not run yet.
+    private synchronized List<Resources.Retired> retireOlderResources() {
+        return provisions.resources().retireOthers(live.get());
     }
 
     @Override

@@ -24,7 +24,7 @@ final class ResourceCloser {
             String problem;
             try {
                 problem = Guard.within(
-                                LIMIT, PlatformWorkers.SHARED, () -> Optional.ofNullable(problemOfClosing(retired)))
+                                LIMIT, PlatformWorkers.SINGLE_USE, () -> Optional.ofNullable(problemOfClosing(retired)))
                         .orElse(null);
             } catch (Guard.Failure e) {
                 problem = e.getMessage();

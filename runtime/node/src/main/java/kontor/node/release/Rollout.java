@@ -34,12 +34,19 @@ final class Rollout {
     private final JournalStore store;
     private final ReleaseStore releases;
     private final Inventory inventory;
+    private final ResourceStarter resources;
     private long loggedAt = System.nanoTime();
 
     /** The model to run, and the check's report, which is empty if the release was already the newest. */
     record Result(Model model, Catalog catalog, ChangeReport report) {}
 
-    Rollout(NodeConfig config, JournalStore store, ReleaseStore releases, Inventory inventory) {
+    Rollout(
+            NodeConfig config,
+            JournalStore store,
+            ReleaseStore releases,
+            Inventory inventory,
+            ResourceStarter resources) {
+        this.resources = resources;
         this.config = config;
         this.store = store;
         this.releases = releases;
@@ -47,7 +54,7 @@ final class Rollout {
     }
 
     /**
-     * Refused with KON-1112, KON-1115, KON-1118 or KON-1119 before anything is changed.
+     * Refused with KON-1112, KON-1115, KON-1118, KON-1119 or KON-1141 before anything is changed.
      *
      * @param admit called before the store is changed, and again before the release is recorded; it may wait or refuse
      * @param pause called before the tables change
@@ -58,6 +65,7 @@ final class Rollout {
             var catalog = before.catalog();
             if (catalog.isNewest(candidate.id)) {
                 var same = redeploy(candidate, catalog);
+                resources.start(candidate.code, same.model());
                 if (!isAdmitted(admit, before)) {
                     continue;
                 }
@@ -72,6 +80,7 @@ final class Rollout {
             check.data().refuseUnreadable();
             var model = releases.model(candidate.id, candidate.code, catalog);
             refuseLosses(model, report);
+            resources.start(candidate.code, model);
             if (!isAdmitted(admit, before)) {
                 continue;
             }

@@ -33,6 +33,11 @@ public final class StagingCalls {
         return identity.staging() ? new StagingCalls(allowed) : UNLIMITED;
     }
 
+    /** Whether the bodies of steps may execute. */
+    public boolean allowSteps() {
+        return refusalOf("step", "") == null;
+    }
+
     @Nullable
     String refusalOf(String connector, String operation) {
         if (allowed == null) {

@@ -1,0 +1,135 @@
+package kontor.node.change;
+
+import static kontor.node.cli.CommandLines.checkJar;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import kontor.node.Businesses;
+import kontor.node.KontorNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Resources that a node opens before their release takes traffic. They note in a file when they are opened and closed. */
+@Tag("slow")
+class EagerResourcesTest {
+    private static final String SECRET = "tok_9f8e7d6c5b4a3210";
+
+    private static final Sources FIRST = Choir.then("step(\"use\", key -> this.hall.get());")
+            .edit("}); // rules", """
+                    });
+                    final java.util.function.Supplier<Hall> hall = eagerResource(() -> new Hall("one", setting("notes")));
+                    // rules""")
+            .type("choir.Hall", """
+                    record Hall(String name, String notes) implements AutoCloseable {
+                        Hall {
+                            note(notes, "open " + name);
+                        }
+                        public void close() {
+                            note(notes, "close " + name);
+                        }
+                        static void note(String file, String line) {
+                            try (var out = new java.io.FileWriter(file, true)) {
+                                out.write(line + "\\n");
+                            } catch (java.io.IOException e) {
+                                throw new java.io.UncheckedIOException(e);
+                            }
+                        }
+                    }""");
+
+    private static final Sources BROKEN = FIRST.edit("\"one\"", "\"two\"").edit("// rules", """
+            final java.util.function.Supplier<String> organ = eagerResource(() -> {
+                throw new java.io.IOException("refused " + secret("organ"));
+            });""");
+
+    @TempDir
+    Path folder;
+
+    private Stage start(Sources sources) throws Exception {
+        return new Stage(
+                folder,
+                sources,
+                "kontor { shards = 4, settings.notes = \"%s\", secrets.organ.file = \"%s\" }"
+                        .formatted(folder.resolve("notes"), Files.writeString(folder.resolve("secret"), SECRET)));
+    }
+
+    private List<String> notes() {
+        try {
+            return Files.exists(folder.resolve("notes")) ? Files.readAllLines(folder.resolve("notes")) : List.of();
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private void awaitNotes(String... lines) {
+        Operator.await(this::notes, List.of(lines)::equals);
+    }
+
+    @Test
+    void itIsOpenBeforeTheFirstStepAndClosedAfterTheNextOneIsOpen() throws Exception {
+        try (var stage = start(FIRST)) {
+            assertThat(notes()).containsExactly("open one");
+            stage.operator().finish(Choir.join(stage.operator(), "ada"));
+            var next = FIRST.edit("\"one\"", "\"two\"");
+            assertThat(checkJar(stage.operator(), next.jar(folder)).exit()).isZero();
+            assertThat(notes()).containsExactly("open one");
+
+            stage.deploy(next);
+            awaitNotes("open one", "open two", "close one");
+            stage.deploy(next);
+            awaitNotes("open one", "open two", "close one", "open two", "close two");
+        }
+    }
+
+    @Test
+    void aFailureRefusesTheDeploymentAndClosesWhatItHasOpened() throws Exception {
+        try (var stage = start(FIRST)) {
+            var run = Choir.join(stage.operator(), "ada");
+
+            assertThatThrownBy(() -> stage.deploy(BROKEN))
+                    .hasFieldOrPropertyWithValue("code", "KON-1141")
+                    .hasMessageContainingAll("Choir.organ", "refused [secret organ]");
+            awaitNotes("open one", "open two", "close two");
+            stage.operator().finish(run);
+        }
+        Files.delete(folder.resolve("notes"));
+
+        assertThatThrownBy(() -> start(BROKEN).close()).hasFieldOrPropertyWithValue("code", "KON-1141");
+        assertThat(notes()).containsExactly("open two", "close two");
+        try (var stage = start(FIRST)) {
+            assertThat(stage.operator().get("/releases").get("items")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aPausedNodeOpensNothing() throws Exception {
+        var first = start(Choir.then(""));
+        first.close();
+
+        KontorNode.startPaused(first.node().config(), Businesses.load(List.of(FIRST.jar(folder))))
+                .close();
+        try (var stillPaused = start(FIRST)) {
+            assertThat(stillPaused.node().isPaused()).isTrue();
+            assertThat(notes()).isEmpty();
+        }
+    }
+
+    @Test
+    void oneThatNoBusinessHoldsIsRefusedInsteadOfOpeningLate() throws Exception {
+        var hidden = Choir.then("step(\"use\", key -> Shed.TOOL.get());")
+                .type(
+                        "choir.Shed",
+                        "class Shed { static final java.util.function.Supplier<String> TOOL = eagerResource(() -> \"\"); }");
+        try (var stage = start(hidden)) {
+            var run = Choir.join(stage.operator(), "ada");
+            stage.operator().wake(run);
+
+            assertThat(stage.operator().awaitState(run, "failed").get("error").toString())
+                    .contains("KON-2522", "in no field of a business");
+        }
+    }
+}
