@@ -27,8 +27,9 @@ class SnippetsTest {
     @TestFactory
     Stream<DynamicTest> theJavaOfEveryDocumentIsTrue() throws IOException {
         var documents = Document.all().stream()
-                // Its Java needs libraries: TutorialIT builds it with Maven.
-                .filter(document -> !document.name().equals("docs/libraries.md"))
+                // Their Java needs libraries, so a PageReader builds it with Maven.
+                .filter(document ->
+                        !List.of("docs/libraries.md", "docs/spring.md").contains(document.name()))
                 .filter(document -> document.blocks().stream()
                         .anyMatch(block -> block.language().equals("java")))
                 .toList();

@@ -41,6 +41,11 @@ final class Terminal implements AutoCloseable {
         return said.toString();
     }
 
+    /** Returns the process id of the command. */
+    long pid() {
+        return process.pid();
+    }
+
     /** As Ctrl-C does; the command must end by itself. */
     void interrupt() throws InterruptedException {
         process.destroy();

@@ -1,0 +1,20 @@
+package kontor.node.docs;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the page on Kotlin with a {@link PageReader}. */
+@Order(2)
+class KotlinGuideIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theGuideDoesWhatItSaysAndReloadsLeakNoClassLoader() throws Exception {
+        try (var reader = new PageReader(folder)) {
+            reader.beforeInterrupt(new Reloads("src/main/kotlin/tea/Tea.kt")).follow("docs/kotlin.md");
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package kontor.node.docs;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the page on Spring with a {@link PageReader}. */
+@Order(2)
+class SpringGuideIT {
+    @TempDir
+    Path folder;
+
+    @Test
+    void theGuideDoesWhatItSaysAndReloadsLeakNoClassLoader() throws Exception {
+        try (var reader = new PageReader(folder)) {
+            reader.beforeInterrupt(new Reloads("src/main/java/books/Books.java"))
+                    .follow("docs/spring.md");
+        }
+    }
+}
