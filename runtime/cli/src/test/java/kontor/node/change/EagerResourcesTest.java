@@ -1,6 +1,7 @@
 package kontor.node.change;
 
 import static kontor.node.cli.CommandLines.checkJar;
+import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import kontor.node.Businesses;
 import kontor.node.KontorNode;
+import kontor.testkit.FreePorts;
+import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,11 +53,17 @@ class EagerResourcesTest {
     Path folder;
 
     private Stage start(Sources sources) throws Exception {
+        return start(folder, sources, "");
+    }
+
+    private Stage start(Path home, Sources sources, String more) throws Exception {
         return new Stage(
-                folder,
+                Files.createDirectories(home),
                 sources,
-                "kontor { shards = 4, settings.notes = \"%s\", secrets.organ.file = \"%s\" }"
-                        .formatted(folder.resolve("notes"), Files.writeString(folder.resolve("secret"), SECRET)));
+                more
+                        + "\nkontor { shards = 4, settings.notes = \"%s\", secrets.organ.file = \"%s\" }"
+                                .formatted(
+                                        folder.resolve("notes"), Files.writeString(folder.resolve("secret"), SECRET)));
     }
 
     private List<String> notes() {
@@ -115,6 +124,55 @@ class EagerResourcesTest {
         try (var stillPaused = start(FIRST)) {
             assertThat(stillPaused.node().isPaused()).isTrue();
             assertThat(notes()).isEmpty();
+        }
+    }
+
+    @Test
+    void aStagingSystemThatMayExecuteNoStepsOpensNothing() throws Exception {
+        start(Choir.then("")).close();
+        var conf = folder.resolve("kontor.conf").toString();
+        var declared = kontor(
+                "use-as",
+                "staging",
+                "--conf",
+                conf,
+                "--data",
+                folder.resolve("data").toString());
+        assertThat(declared.exit()).as(declared.err()).isZero();
+
+        try (var stage = start(Choir.then(""))) {
+            stage.operator().write("POST", "/resume", "");
+            stage.deploy(FIRST);
+            assertThat(notes()).isEmpty();
+        }
+        start(folder, FIRST, "kontor.staging.allow-calls = [step]").close();
+        assertThat(notes()).containsExactly("open one", "close one");
+    }
+
+    @Test
+    void aNodeOfAClusterOpensTheResourcesOfTheReleaseThatItFollowsOrFollowsWithoutThem() throws Exception {
+        var server = PostgresServer.shared();
+        var store =
+                "kontor { store.postgres.url = \"%s?user=%s&password=%s\", personal.keys = \"%s\" }\nkontor.cluster.port = "
+                        .formatted(
+                                server.url(server.newDatabase()),
+                                PostgresServer.USER,
+                                server.password(),
+                                folder.resolve("keys"));
+        // Only the node that deploys this release finds no such file.
+        var once = FIRST.edit("\"one\"", "\"two\"")
+                .edit(
+                        "new Hall(",
+                        "{ java.nio.file.Files.createFile(java.nio.file.Path.of(setting(\"notes\") + 2)); return new Hall(")
+                .edit("setting(\"notes\")));", "setting(\"notes\")); });");
+        try (var follower = start(folder.resolve("a"), Choir.then(""), store + FreePorts.one());
+                var deployer = start(folder.resolve("b"), FIRST, store + FreePorts.one())) {
+            awaitNotes("open one", "open one");
+
+            var release = deployer.deploy(once).release();
+            Operator.await(
+                    () -> follower.operator().get("/releases").get("running").asText(), release::equals);
+            assertThat(notes()).containsOnlyOnce("open two");
         }
     }
 

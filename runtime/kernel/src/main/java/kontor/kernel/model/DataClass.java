@@ -84,6 +84,13 @@ public record DataClass(Constructor<?> primary, List<String> names, List<Method>
                 .orElse(null);
     }
 
+    /** Whether a name is that of a parameter of the constructor, for which the class has no public getter. */
+    boolean isWithoutGetter(String property) {
+        return names.contains(property)
+                && Stream.of(primary.getDeclaringClass().getMethods())
+                        .noneMatch(method -> property.equals(propertyOf(method.getName())));
+    }
+
     private static String capitalized(String name) {
         return name.charAt(0) < 128 ? Character.toUpperCase(name.charAt(0)) + name.substring(1) : name;
     }

@@ -4,12 +4,15 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.ValueInstantiator;
 import com.fasterxml.jackson.databind.deser.impl.PropertyValueBuffer;
 import com.fasterxml.jackson.databind.deser.std.StdValueInstantiator;
+import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedField;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
@@ -66,6 +69,16 @@ final class DataClassJson extends SimpleModule {
                 case AnnotatedMethod getter when getter.getParameterCount() == 0 -> data.propertyOf(getter.getName());
                 default -> null;
             };
+        }
+
+        // A private property has no getter, and would otherwise come back as its default.
+        @Override
+        public @Nullable PropertyName findNameForSerialization(Annotated annotated) {
+            if (!(annotated instanceof AnnotatedField field)) {
+                return null;
+            }
+            var data = DataClass.of(field.getDeclaringClass());
+            return data != null && data.isWithoutGetter(field.getName()) ? PropertyName.USE_DEFAULT : null;
         }
 
         @Override
