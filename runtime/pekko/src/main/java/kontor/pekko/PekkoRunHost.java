@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.guard.Brake;
+import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -148,7 +149,8 @@ final class PekkoRunHost implements RunHost {
     private void timeOut(AttemptTimeout timeout) {
         if (!execution.over) {
             execution.over = true;
-            var end = timeout.abandoned();
+            var thread = execution.thread;
+            var end = timeout.abandonedAt(thread == null ? null : StackTraces.ofThread(thread.getStackTrace()));
             traces.ended(end);
             runs.leave(execution);
             var _ = runs.callEnded(execution).thenRun(() -> {

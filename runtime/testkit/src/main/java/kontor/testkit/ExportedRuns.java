@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,26 +27,32 @@ import org.jspecify.annotations.Nullable;
 /** The lines of {@code kontor export}: runs, and the rows that they will read. */
 final class ExportedRuns {
     private final Model model;
+    private final RehearsalProvisions provisions;
     private final List<OpenRun> runs = new ArrayList<>();
     private final List<StoryEvent.Given> rows = new ArrayList<>();
     private @Nullable Instant time;
 
-    ExportedRuns(Model model) {
+    ExportedRuns(Model model, RehearsalProvisions provisions) {
+        this.provisions = provisions;
         this.model = model;
     }
 
     /** Reads the runs that fit the model. Fails if one does not, unless its rule is among {@code staying}. */
     void read(Path file, List<String> staying) {
         var misfits = new TreeMap<String, Integer>();
-        var export = new ExportFile(file);
+        var export = new ExportFile(file, provisions.files);
+        boolean isOfOneRun = !export.asked().isEmpty();
         export.rows().forEach(this::row);
         time = export.time() == null ? time : export.time();
         for (var recorded : export.runs()) {
-            var open = retried(export.withParents(recorded), Objects.requireNonNull(time));
+            var whole = export.withParents(recorded);
+            var open = isOfOneRun ? retried(whole, Objects.requireNonNull(time)) : whole;
             var rule = open.run().rule();
             if (isRehearsed(rule) && !open.run().state().ended()) {
-                var obstacle = DryRun.obstacle(model, open.atRest(), Thread::startVirtualThread)
-                        .join();
+                var obstacle = isOfOneRun
+                        ? obstacle(whole, open)
+                        : DryRun.obstacle(model, open.atRest(), Thread::startVirtualThread)
+                                .join();
                 if (obstacle.isEmpty()) {
                     runs.add(open);
                 } else if (!staying.contains(rule)) {
@@ -62,9 +69,28 @@ final class ExportedRuns {
         }
     }
 
-    /** Returns a run that has failed as {@code kontor retry} continues it, and any other run unchanged. */
+    // Unlike a dry run, this replay has the exported files.
+    private Optional<String> obstacle(OpenRun recorded, OpenRun retried) {
+        var keys = RunReplay.failureOfKeys(model, recorded);
+        if (keys != null) {
+            throw new AssertionError(
+                    "run " + recorded.run().id() + " fails with " + keys.code() + ": " + keys.detail());
+        }
+        if (model.rule(retried.run().rule()) == null) {
+            return Optional.of("the rule is gone");
+        }
+        return provisions.during(provided -> RecordedAttempt.of(model, retried, provided, _ -> false))
+                        instanceof RecordedAttempt.Stop.Differs differs
+                ? Optional.of(differs.reason())
+                : Optional.empty();
+    }
+
+    /** Returns a run that has failed, or waits for its next attempt, as {@code kontor retry} continues it, and any other run unchanged. */
     private static OpenRun retried(OpenRun open, Instant now) {
         var run = open.run();
+        if (run.state() == RunState.RETRYING) {
+            return new OpenRun(run.starting(run.attempts() + 1, run.fingerprint()), open.message(), open.steps());
+        }
         if (run.state() != RunState.FAILED && run.state() != RunState.REFUSED) {
             return open;
         }

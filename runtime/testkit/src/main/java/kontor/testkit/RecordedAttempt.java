@@ -1,8 +1,14 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Set;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
@@ -20,12 +26,12 @@ import kontor.kernel.run.replay.Excerpts;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Executes a rule against the record of one run, up to its first step without an outcome. It has no time limit, for a debugger's sake. */
+/** Executes a rule against the record of one run, up to its first step without an outcome. Timeouts apply unless a debugger can attach. */
 final class RecordedAttempt extends ReplayHost implements Precedent {
     private static final int MAX_REQUEST = 2_000;
 
     private final Provisions provisions;
-    private final Set<String> executed;
+    private final Predicate<String> executes;
     private final CompletableFuture<Stop> stop = new CompletableFuture<>();
     private boolean hasExecuted;
 
@@ -35,7 +41,11 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
 
         record Failed(Refused error) implements Stop {}
 
-        record Differs(String reason, @Nullable String place) implements Stop {}
+        /** The {@code undo} blocks have ended, and the run ends with the error that caused them. */
+        record Compensated(Refused error) implements Stop {}
+
+        /** {@code index} is that of the recorded step in whose place the code requests another, or -1. */
+        record Differs(String reason, int index, @Nullable String place) implements Stop {}
 
         /** {@code afterExecution} is true if the body of a step was executed on the way. */
         record Reached(
@@ -46,21 +56,40 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
                 @Nullable String place) implements Stop {}
     }
 
-    private RecordedAttempt(Model model, OpenRun open, Provisions provisions, Set<String> executed) {
+    private RecordedAttempt(Model model, OpenRun open, Provisions provisions, Predicate<String> executes) {
         super(model, open.run().startedAt());
         this.provisions = provisions;
-        this.executed = executed;
+        this.executes = executes;
     }
 
-    /** {@code executed} names the steps whose bodies are executed if they have no outcome. */
-    static Stop of(Model model, OpenRun open, Provisions provisions, Set<String> executed) {
-        var attempt = new RecordedAttempt(model, open, provisions, executed);
+    /** {@code executes} is asked whether the body of a step without an outcome is to be executed, by its name. */
+    static Stop of(Model model, OpenRun open, Provisions provisions, Predicate<String> executes) {
+        var attempt = new RecordedAttempt(model, open, provisions, executes);
         var run = open.run().uncancelled().in(RunState.RUNNING);
-        Thread.ofVirtual()
+        var thread = Thread.ofVirtual()
                 .name("replay of " + run.id())
                 .uncaughtExceptionHandler((_, failure) -> attempt.stop.completeExceptionally(failure))
                 .start(() -> attempt.replay(new Ticket(run, open.message(), open.steps(), false)));
-        return attempt.stop.join();
+        var timeout = Objects.requireNonNull(model.rule(run.rule())).options().timeout();
+        return await(
+                attempt.stop,
+                timeout,
+                () -> new Stop.Failed(new Refused(
+                        Code.TIMED_OUT.id(),
+                        "the rule was at work for longer than its timeout of " + timeout,
+                        StackTraces.ofThread(thread.getStackTrace()))));
+    }
+
+    private static <T> T await(CompletableFuture<T> result, @Nullable Duration timeout, Supplier<T> late) {
+        boolean isDebugged = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .anyMatch(flag -> flag.startsWith("-agentlib:jdwp"));
+        if (timeout == null || isDebugged) {
+            return result.join();
+        }
+        return result.thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join()
+                .orElseGet(late);
     }
 
     private void stop(Stop at) {
@@ -75,14 +104,15 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
 
     @Override
     public void differs(String reason) {
-        stop(new Stop.Differs(reason, StackTraces.here()));
+        stop(new Stop.Differs(reason, -1, StackTraces.here()));
     }
 
     @Override
     public void differs(String reason, StepRecord recorded, String target, JsonNode request) {
         // The request of the business's own code holds only the runtime's notes.
         var was = StepKind.of(recorded).isOwnCode() ? Json.object() : recorded.request();
-        differs(reason + "\n  recorded: " + shown(recorded.target(), was) + "\n  now:      " + shown(target, request));
+        var values = "\n  recorded: " + shown(recorded.target(), was) + "\n  now:      " + shown(target, request);
+        stop(new Stop.Differs(reason + values, recorded.index(), StackTraces.here()));
     }
 
     private static String shown(String target, JsonNode request) {
@@ -96,9 +126,14 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
 
     @Override
     public void begins(int index, StepKind kind, String target, JsonNode request, String hash) {
-        if (!kind.isOwnCode() || !executed.contains(target)) {
+        if (!kind.isOwnCode() || !executes.test(target)) {
             stop(new Stop.Reached(index, kind, target, hasExecuted, StackTraces.here()));
         }
+    }
+
+    @Override
+    public boolean hasFiles() {
+        return true;
     }
 
     @Override
@@ -115,8 +150,12 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
     public OwnCode.Ending execute(OwnCode code) {
         hasExecuted = true;
         // The body must not see the run, which belongs to this thread.
-        var ending = CompletableFuture.supplyAsync(code::execute, Thread::startVirtualThread)
-                .join();
+        var body = new CompletableFuture<OwnCode.Ending>();
+        var thread = Thread.startVirtualThread(() -> body.complete(code.execute()));
+        var ending = await(body, code.timeout(), () -> {
+            code.interrupt(thread::interrupt);
+            return code.timedOut();
+        });
         if (ending instanceof OwnCode.Ending.Failed(var error, var detail, var trace)) {
             stop(new Stop.Failed(new Refused(error, detail, trace)));
         }
@@ -128,7 +167,7 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
         stop(
                 switch (end) {
                     case End.Returned(var value) -> new Stop.Returned(value);
-                    case End.Undone _ -> new Stop.Returned(Json.of(null));
+                    case End.Undone(var error) -> new Stop.Compensated(error);
                     case End.Threw(var code, var detail, var trace) ->
                         new Stop.Failed(new Refused(code, detail, trace));
                     case End.Stopped(var code, var detail, var trace) ->

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.file.NewFile;
+import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunState;
@@ -48,6 +49,7 @@ public final class Rehearsal {
     /** The default start of a story: a Monday. */
     public static final Instant START = DefaultAnswers.START;
 
+    private final BusinessCode code;
     private final Model model;
     private final List<StoryEvent> events = new ArrayList<>();
     private final Map<String, OutsideWorld.Answer> answers = new LinkedHashMap<>();
@@ -59,15 +61,24 @@ public final class Rehearsal {
     private boolean crashing;
     private @Nullable Playthrough played;
 
-    private Rehearsal(Model model) {
-        this.model = model;
-        this.exported = new ExportedRuns(model);
+    private Rehearsal(BusinessCode code) {
+        this.code = code;
+        this.model = code.model();
+        this.exported = new ExportedRuns(model, provisions);
     }
 
     /** A rehearsal of one business or several together. */
     @SafeVarargs
     public static Rehearsal rehearse(Class<? extends Business>... businesses) {
-        return new Rehearsal(RehearsalModel.model(List.of(businesses)));
+        return new Rehearsal(RehearsalModel.deterministic(List.of(businesses)));
+    }
+
+    /** Like {@link #rehearse}, but only warns about rules that are not deterministic, as a node does. It serves to {@link #replay} their runs. */
+    @SafeVarargs
+    public static Rehearsal debug(Class<? extends Business>... businesses) {
+        var code = RehearsalModel.code(List.of(businesses));
+        code.findings().forEach(finding -> System.err.println("warning: " + finding));
+        return new Rehearsal(code);
     }
 
     // --- the story
@@ -100,8 +111,16 @@ public final class Rehearsal {
      * @throws AssertionError if the code fails, differs from the record, or stops before the step in which the run has failed
      */
     public Replayed replay(Path file, String... executed) {
-        var replayed = provisions.during(
-                provided -> new RunReplay(model, provided, Set.copyOf(List.of(executed)), file).replay());
+        for (var name : executed) {
+            var ofSql = "sql." + name.substring(name.indexOf('.') + 1);
+            if (answers.containsKey("step." + name)
+                    || answers.containsKey("sql." + name)
+                    || answers.containsKey(ofSql)) {
+                throw new AssertionError("the step '" + name + "' has a stub, but a replay would execute its real body;"
+                        + " remove the stub, or use resuming(file)");
+            }
+        }
+        var replayed = new RunReplay(code, provisions, Set.copyOf(List.of(executed)), file).replay();
         System.out.println(replayed);
         return replayed;
     }

@@ -35,6 +35,19 @@ final class RehearsalDatabases implements Databases {
         });
     }
 
+    /** Returns these databases for a replay, in which a transaction without one must not count as executed. */
+    Databases required() {
+        return call -> {
+            if (!sources.containsKey(call.step().source())) {
+                throw new KontorException(
+                        Code.NOT_CONFIGURED,
+                        "the replay has no database '" + call.step().source()
+                                + "'; give it one with withDatabase(...)");
+            }
+            return execute(call);
+        };
+    }
+
     @Override
     public JsonNode execute(SqlCall call) throws Exception {
         var attempt = call.attempt();

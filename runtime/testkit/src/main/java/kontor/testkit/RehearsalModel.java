@@ -24,6 +24,21 @@ final class RehearsalModel {
     private RehearsalModel() {}
 
     static Model model(List<Class<? extends Business>> businesses) {
+        return deterministic(businesses).model();
+    }
+
+    /** Like {@link #code}, and fails if a rule is not deterministic. */
+    static BusinessCode deterministic(List<Class<? extends Business>> businesses) {
+        var code = code(businesses);
+        var findings = code.findings();
+        if (!findings.isEmpty()) {
+            throw new AssertionError("a rule would not do the same when it is replayed after a crash:\n"
+                    + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
+        }
+        return code;
+    }
+
+    static BusinessCode code(List<Class<? extends Business>> businesses) {
         var indexes = ServiceLoader.load(Index.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
@@ -31,23 +46,18 @@ final class RehearsalModel {
         if (!classes.contains(BuiltIn.class)) {
             classes.add(BuiltIn.class);
         }
-        var code = new BusinessCode(indexes, classes, RehearsalModel::bytes);
+        var loader = Thread.currentThread().getContextClassLoader();
+        var code = new BusinessCode(indexes, classes, name -> bytes(loader, name));
         code.refuseFutileWaits();
         if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
             code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
             code.ineffectiveStatements().forEach(warning -> System.err.println("warning: " + warning));
             code.policies().warnings().forEach(warning -> System.err.println("warning: " + warning));
         }
-        var findings = code.findings();
-        if (!findings.isEmpty()) {
-            throw new AssertionError("a rule would not do the same when it is replayed after a crash:\n"
-                    + findings.stream().map(Finding::toString).collect(Collectors.joining("\n")));
-        }
-        return code.model();
+        return code;
     }
 
-    private static byte @Nullable [] bytes(String internalName) {
-        var loader = Thread.currentThread().getContextClassLoader();
+    private static byte @Nullable [] bytes(ClassLoader loader, String internalName) {
         try (var in = loader.getResourceAsStream(internalName + ".class")) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import kontor.kernel.model.Translation;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
@@ -57,17 +58,33 @@ final class ReplayVerdict {
             throw failure("was superseded by a newer message; export the run " + newer, null);
         }
         return switch (stop) {
-            case Stop.Differs(var reason, var place) -> throw differs(reason, place);
+            case Stop.Differs(var reason, int index, var place) -> {
+                if (!isRepeatedByRetry(index)) {
+                    throw differs(reason, place);
+                }
+                yield passed(Ending.CONTINUES, null, "first differs in a step that a retry executes again: " + reason);
+            }
+            case Stop.Compensated(var error) ->
+                passed(
+                        Ending.COMPENSATED,
+                        null,
+                        "is compensated, and then ends with its original error " + error.code() + ": "
+                                + error.detail());
             case Stop.Failed(var error) -> failed(error);
             case Stop.Returned(var value) -> returned(value);
             case Stop.Reached next -> reached(next);
         };
     }
 
+    private boolean isRepeatedByRetry(int index) {
+        return (run.state() == RunState.FAILED || run.state() == RunState.REFUSED)
+                && Rereading.forget(open.steps(), run.startedAt()).stream().anyMatch(step -> step.index() == index);
+    }
+
     private Replayed failed(Refused error) {
         boolean isSame = run.error() != null && run.error().code().equals(error.code());
         if (isSame && awaitsBranches) {
-            return passed(Ending.CONTINUES, null, "continues when its branches are retried, which now pass");
+            return passed(Ending.CONTINUES, null, "continues when its branches are retried, whose replays have passed");
         }
         if (isSame && !mustPass) {
             return passed(Ending.CONTINUES, null, "fails as it did, without failing its parent");
@@ -77,7 +94,7 @@ final class ReplayVerdict {
         }
         var advice = Code.STEP_GAVE_UP.is(error.code())
                 ? "\nThis is the step's recorded failure. To execute its body, pass its name: replay(file, \"name\")"
-                : "";
+                : Code.NO_SUCH_FILE.is(error.code()) ? "\nAn export has the contents of at most 32 MiB of files." : "";
         throw failure("fails with " + error.code() + ": " + error.detail() + advice, error.stackTrace());
     }
 
@@ -115,8 +132,9 @@ final class ReplayVerdict {
                     ? "To execute its body, with any calls that it makes: replay(file, \"" + next.target() + "\")"
                     : "To continue the run in a rehearsal, with rows and stubs of your choice: resuming(file)";
             throw failure(
-                    "reaches " + step + ", which a replay does not execute. There it failed with " + error.code() + ": "
-                            + error.detail() + "\n" + advice,
+                    "stops before " + step
+                            + ", so it cannot show whether the run still fails. At or after this step, it had failed with "
+                            + error.code() + ": " + error.detail() + "\n" + advice,
                     error.stackTrace() == null ? next.place() : error.stackTrace());
         }
         return passed(Ending.CONTINUES, null, "fits its record, and continues with " + step);

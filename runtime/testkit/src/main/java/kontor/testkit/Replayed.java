@@ -16,6 +16,8 @@ public record Replayed(Ending ending, @Nullable JsonNode result, String descript
         COMPLETED,
         /** The rule has refused, as the recorded run did. */
         REFUSED,
+        /** The {@code undo} blocks of a failed run have completed. The run keeps its original error. */
+        COMPENSATED,
         /** The rule has reached a step without a recorded outcome, at which a node would continue the run. */
         CONTINUES
     }

@@ -69,6 +69,11 @@ public final class RehearsalFiles implements FileStore {
         }
     }
 
+    /** Adds a file of another store under its own id. */
+    public void add(StoredFile.About about, byte[] content) {
+        files.put(about.id(), new Stored(about, () -> new ByteArrayInputStream(content)));
+    }
+
     private Stored find(String id) {
         var file = files.get(id);
         if (file == null) {

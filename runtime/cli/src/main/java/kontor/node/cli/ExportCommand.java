@@ -247,12 +247,12 @@ final class ExportCommand extends NodeCommand {
                 client.stream(ApiPath.of("runs", id, "export"), Map.of()), StandardCharsets.UTF_8))) {
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                 out.println(line);
-                progress.update(Text.count(++written, "run"));
+                progress.update(Text.count(++written, "line"));
             }
         } catch (IOException e) {
             throw new NodeUnreachableException("the export of run " + id + " broke off: " + e + "; try again", e);
         }
-        progress.done(Text.count(written, "run"));
+        progress.done("run " + id);
         return !out.checkError();
     }
 
@@ -265,7 +265,7 @@ final class ExportCommand extends NodeCommand {
                 .flatMap(store::runs)
                 .takeWhile(_ -> !out.checkError())
                 .forEach(run -> {
-                    out.println(run.exported(now));
+                    out.println(Json.text(run.exported(now)));
                     progress.update(Text.count(written.incrementAndGet(), "run"));
                 });
         progress.done(Text.count(written.get(), "run"));

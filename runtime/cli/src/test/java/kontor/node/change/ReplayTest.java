@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import kontor.node.policy.Ticketing;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Replayed.Ending;
 import org.junit.jupiter.api.AfterAll;
@@ -47,7 +48,7 @@ class ReplayTest {
     }
 
     private static Path failed(String verb) {
-        return export(till, Till.fail(till, verb, verb));
+        return export(till, Till.fail(till, verb, Ticketing.fresh(verb)));
     }
 
     private static Rehearsal faulty() {
@@ -106,7 +107,7 @@ class ReplayTest {
         var file = failed("undone");
 
         assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("Codes.java");
-        assertThat(fixed().replay(file).description()).endsWith("step 2 (update Sale/undone)");
+        assertThat(fixed().replay(file).description()).contains("step 2 (update Sale/undone");
     }
 
     @Test
@@ -139,7 +140,7 @@ class ReplayTest {
     @Test
     void theRowOfAnEachIsFoundByItsIdAndReplayedWithItsParent() {
         till.write("POST", "/db/Sale", "{'id':'rows','amount':1}");
-        var parent = failed("rows");
+        var parent = export(till, Till.fail(till, "rows", "rows"));
         var found = till.get("/runs?subject=rows&rule=Till.rows").get("items");
         var row = export(
                 till,
@@ -193,10 +194,69 @@ class ReplayTest {
         var second = till.send("Sale.batched", "{'id':'b-2','code':'7 EUR'}");
         Operator.await(() -> till.get("/runs?state=failed&rule=Till.batched").get("items"), runs -> !runs.isEmpty());
 
+        assertThatThrownBy(() -> faulty().resuming(failed("keyed"))).hasMessageContaining("KON-5300");
         for (var file : List.of(failed("keyed"), export(till, first), export(till, second))) {
             assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("till.Codes.read");
             assertThat(fixed().replay(file).ending()).isEqualTo(Ending.COMPLETED);
         }
+    }
+
+    @Test
+    void aNamedStepNeedsItsDatabaseKeepsItsTimeoutAndIsNeitherMisspeltNorStubbed() {
+        var posted = failed("posted");
+        var late = failed("late");
+
+        assertThatThrownBy(() -> faulty().replay(posted, "books.post")).hasMessageContaining("withDatabase");
+        assertThatThrownBy(() ->
+                        faulty().withDatabase("books", "jdbc:sqlite::memory:").replay(posted, "books.post"))
+                .hasMessageContaining("till.Codes.read");
+        assertThatThrownBy(() -> faulty().replay(late, "nap")).hasMessageContaining("longer than its timeout");
+        assertThatThrownBy(() -> fixed().replay(failed("plain"), "dcie"))
+                .hasMessageContaining("'dcie' was not executed");
+        assertThatThrownBy(() -> faulty().answering("step", "nap", _ -> null).replay(late, "nap"))
+                .hasMessageContaining("has a stub");
+    }
+
+    @Test
+    void theFilesOfARunComeWithIt() {
+        var file = failed("filed");
+
+        assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("\"7 EUR\"");
+        assertThat(fixed().replay(file).ending()).isEqualTo(Ending.COMPLETED);
+        fixed().resuming(file).thenNothingFails();
+    }
+
+    @Test
+    void aRepairedUndoLeavesTheOriginalError() {
+        var file = failed("unwound");
+
+        assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("till.Codes.read");
+        assertThat(fixed().replay(file).description()).contains("is compensated", "the original");
+    }
+
+    @Test
+    void aRuleThatHasTimedOutSaysWhereItWas() {
+        assertThat(till.get("/runs/" + Till.fail(till, "spins", "spins"))
+                        .path("stackTrace")
+                        .asText())
+                .contains("at till.Till.lambda");
+    }
+
+    @Test
+    void aCallOutsideAStepIsNotRepeated() {
+        assertThatThrownBy(() -> fixed().replay(failed("outside")))
+                .hasMessageContainingAll("outside a step", "File.exists");
+    }
+
+    @Test
+    void everyRunOfJoinedExportsIsReplayed() throws Exception {
+        var sleeping = till.send("Sale.slow", "{'id':'joined','code':''}");
+        till.awaitState(sleeping, "sleeping");
+        var joined = Files.writeString(
+                folder.resolve("joined.ndjson"),
+                Files.readString(export(till, sleeping)) + Files.readString(failed("undone")));
+
+        assertThatThrownBy(() -> faulty().replay(joined)).hasMessageContaining("Till.undone fails");
     }
 
     @Test

@@ -25,7 +25,6 @@ public final class StackTraces {
     private static final String CAUSE = "Caused by: ";
     private static final String SUPPRESSED = "Suppressed: ";
     private static final int MAX_MESSAGE = 400;
-    private static final int MAX_SUPPRESSED = 1;
 
     private static final int OUTER_CAUSES = 4;
     private static final int INNER_CAUSES = 3;
@@ -68,6 +67,9 @@ public final class StackTraces {
 
     /** Returns the business's frames among those of a thread; null if there are none. */
     public static @Nullable String ofThread(StackTraceElement[] stack) {
+        if (Stream.of(stack).noneMatch(StackTraces::isCaller)) {
+            return null;
+        }
         var own = ownFrames(List.of(new Link("", aboveRuntime(stack))));
         return own.isEmpty() ? null : OWN_FRAMES + lines(own, DEPTHS.get(1), 0);
     }
@@ -88,27 +90,24 @@ public final class StackTraces {
         var chain = Stream.iterate(thrown, one -> one != null && seen.add(one), Throwable::getCause)
                 .limit(MAX_CHAIN)
                 .toList();
+        int omitted = Math.max(0, chain.size() - OUTER_CAUSES - INNER_CAUSES);
         for (int i = 0; i < chain.size(); i++) {
-            var one = chain.get(i);
-            if (i >= OUTER_CAUSES && i < chain.size() - INNER_CAUSES) {
-                if (i == OUTER_CAUSES) {
-                    links.add(new Link(
-                            "... " + (chain.size() - OUTER_CAUSES - INNER_CAUSES) + " more causes", List.of()));
-                }
-                continue;
+            if (i < OUTER_CAUSES || i >= OUTER_CAUSES + omitted) {
+                var one = chain.get(i);
+                links.add(new Link((i == 0 ? "" : CAUSE) + heading(one, filter), aboveRuntime(one.getStackTrace())));
+            } else if (i == OUTER_CAUSES) {
+                links.add(new Link("... " + omitted + " more causes", List.of()));
             }
-            links.add(
-                    new Link((links.isEmpty() ? "" : CAUSE) + heading(one, filter), aboveRuntime(one.getStackTrace())));
         }
         Stream.of(thrown.getSuppressed())
-                .limit(MAX_SUPPRESSED)
-                .forEach(one -> links.add(new Link(SUPPRESSED + heading(one, filter), List.of())));
+                .limit(1)
+                .forEach(one -> links.add(1, new Link(SUPPRESSED + heading(one, filter), List.of())));
         return links;
     }
 
     private static String heading(Throwable thrown, UnaryOperator<String> filter) {
         var name = thrown.getClass().getName();
-        var message = thrown.getMessage();
+        var message = messageOf(thrown);
         if (message == null) {
             return name;
         }
@@ -121,6 +120,14 @@ public final class StackTraces {
         return name + ": " + line + (isCut ? "..." : "");
     }
 
+    private static @Nullable String messageOf(Throwable thrown) {
+        try {
+            return thrown.getMessage();
+        } catch (RuntimeException | StackOverflowError unreadable) {
+            return null;
+        }
+    }
+
     private static boolean breaksLine(int point) {
         int type = Character.getType(point);
         return type == Character.CONTROL
@@ -130,9 +137,7 @@ public final class StackTraces {
     }
 
     private static List<StackTraceElement> aboveRuntime(StackTraceElement[] stack) {
-        var frames = Stream.of(stack)
-                .takeWhile(frame -> !CALLER.matcher(frame.getClassName()).matches())
-                .toList();
+        var frames = Stream.of(stack).takeWhile(frame -> !isCaller(frame)).toList();
         var fromAuthors =
                 frames.reversed().stream().dropWhile(frame -> !isAuthors(frame)).toList();
         return fromAuthors.isEmpty() ? frames : fromAuthors.reversed();
@@ -156,6 +161,10 @@ public final class StackTraces {
     /** The runtime has called the outermost frame, so the beginning of its package tells the business from the libraries. */
     private static String home(List<Link> links) {
         return links.getFirst().frames().getLast().getClassName().replaceFirst("^((?:[^.]+\\.){0,2}).*", "$1");
+    }
+
+    private static boolean isCaller(StackTraceElement frame) {
+        return CALLER.matcher(frame.getClassName()).matches();
     }
 
     private static boolean isAuthors(StackTraceElement frame) {

@@ -5,6 +5,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.run.RunHost.End;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timeout of a rule, for one attempt. An {@code undo} follows its step, so an attempt that was abandoned during that step would leave
@@ -26,18 +27,28 @@ public record AttemptTimeout(Duration limit, boolean finishesStep) {
 
     /** Returns the end of an attempt that has stopped by itself after the timeout, for the given reason. */
     public End endOf(End own) {
-        return own instanceof End.Unreachable ? abandoned() : timedOut("");
+        return own instanceof End.Unreachable
+                ? abandoned()
+                : timedOut("", own instanceof End.Threw threw ? threw.stackTrace() : null);
     }
 
     /** Returns the end of an attempt that has been abandoned. */
     public End abandoned() {
-        return finishesStep
-                ? timedOut("; a step that had no result may have had its effect, and an undo after it was not"
-                        + " reached. Check that effect, or register its undo before the step")
-                : timedOut("");
+        return abandonedAt(null);
     }
 
-    private End timedOut(String advice) {
-        return new End.Threw(Code.TIMED_OUT, "at work for longer than its timeout of " + limit + advice);
+    /** Like {@link #abandoned}, with the place where its thread was. */
+    public End abandonedAt(@Nullable String stackTrace) {
+        return finishesStep
+                ? timedOut(
+                        "; a step that had no result may have had its effect, and an undo after it was not"
+                                + " reached. Check that effect, or register its undo before the step",
+                        stackTrace)
+                : timedOut("", stackTrace);
+    }
+
+    private End timedOut(String advice, @Nullable String stackTrace) {
+        return new End.Threw(
+                Code.TIMED_OUT.id(), "at work for longer than its timeout of " + limit + advice, stackTrace);
     }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
-import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.replay.StepMatch;
@@ -79,7 +78,7 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
 
     /** Returns the run as a line of an export. */
     @ApiStatus.Internal
-    public String exported(Instant at) {
-        return Json.text(((ObjectNode) Wire.tree(this)).put("exportedAt", at.toString()));
+    public ObjectNode exported(Instant at) {
+        return ((ObjectNode) Wire.tree(this)).put("exportedAt", at.toString());
     }
 }

@@ -50,6 +50,12 @@ public interface RunHost {
         return true;
     }
 
+    /** Whether the contents of files can be read, which no step records. */
+    @ApiStatus.Internal
+    default boolean hasFiles() {
+        return hasStore();
+    }
+
     /** Reads an entity. One of the run's own shard needs no wait for the disk. */
     default CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
         return store().entity(noun.name(), id);

@@ -53,7 +53,7 @@ class StackTracesTest {
     }
 
     @Test
-    void causesThatFormACycleAreListedOnceAndAnUnreadableExceptionHasNoStackTrace() {
+    void causesThatFormACycleAreListedOnceAndAnUnreadableMessageIsLeftOut() {
         var first = new IllegalStateException("first");
         first.initCause(new IllegalStateException("second", first));
         var unreadable = new IllegalStateException() {
@@ -64,7 +64,7 @@ class StackTracesTest {
         };
 
         assertThat(of(first)).containsOnlyOnce("first").containsOnlyOnce("second");
-        assertThat(of(unreadable)).isNull();
+        assertThat(of(unreadable)).contains(unreadable.getClass().getName() + "\n\tat ");
     }
 
     @Test

@@ -6,7 +6,8 @@ public final class Till {
             .type("till.Guest", "@Noun public record Guest(String id, @Personal String name) {}")
             .type("till.Sale", """
                     @Noun public record Sale(String id, long amount) {
-                        @Verb({"plain", "stepped", "insistent", "undone", "branched", "rows", "missing", "named", "slow", "keyed", "asks"})
+                        @Verb({"plain", "stepped", "insistent", "undone", "branched", "rows", "missing", "named", "slow", "keyed", "asks",
+"posted", "late", "filed", "unwound", "spins", "outside"})
                         public record Code(String id, String code) {}
                         @Verb(reply = Sale.class) public record Price(String id, String code) {}
                         @Verb public record Batched(String id, String code) {}
@@ -60,6 +61,20 @@ public final class Till {
                             return new Sale(sale.id(), Codes.read(sale.code()) * 2);
                         }).retry(ONCE);
                         final Rule asks = on($.Sale.asks, sale -> send($.Sale.price, new Sale.Price(sale.id(), sale.code()))).retry(ONCE);
+                        final Rule posted = on($.Sale.posted, sale -> api.sqlOrEmbedded("books")
+                                .transaction("post", connection -> { Codes.read(sale.code()); })).retry(ONCE);
+                        final Rule late = on($.Sale.late, sale ->
+                                step("nap", java.time.Duration.ofMillis(100), ONCE, key -> Thread.sleep(60_000))).retry(ONCE);
+                        final Rule filed = on($.Sale.filed, sale ->
+                                Codes.read(StoredFile.create("code.txt", "text/plain", sale.code().getBytes()).text())).retry(ONCE);
+                        final Rule unwound = on($.Sale.unwound, sale -> {
+                            undo(() -> Codes.read(sale.code()));
+                            throw new IllegalStateException("the original");
+                        }).retry(ONCE);
+                        final Rule spins = on($.Sale.spins, sale -> {
+                            while (!sale.id().isEmpty()) {}
+                        }).timeout(seconds(1)).retry(ONCE);
+                        final Rule outside = on($.Sale.outside, sale -> Codes.read(sale.code() + new java.io.File("none").exists())).retry(ONCE);
                         final Rule batched = onBatch($.Sale.batched, all -> all.forEach(sale -> Codes.read(sale.code())))
                                 .batch(2, days(1)).retry(ONCE);
                     }""");

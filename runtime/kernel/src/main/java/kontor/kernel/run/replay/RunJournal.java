@@ -451,8 +451,9 @@ public final class RunJournal {
                         + " split it, or keep large values in other entities"
                 : "; ask for less, or use each(...)";
         finish(new End.Stopped(
-                Code.STEP_TOO_LARGE,
-                isTooDeep ? Sizes.tooDeep(what) : Limits.exceeded(what, bytes, Limits.VALUE) + advice));
+                Code.STEP_TOO_LARGE.id(),
+                isTooDeep ? Sizes.tooDeep(what) : Limits.exceeded(what, bytes, Limits.VALUE) + advice,
+                StackTraces.here()));
     }
 
     private void add(StepRecord step) {

@@ -67,7 +67,7 @@ public final class FileSteps implements FileAccess {
     @Override
     public InputStream open(String id) {
         about(id);
-        if (!host.hasStore()) {
+        if (!host.hasFiles()) {
             steps.journal().differs("it reads the content of a file, which a check does not have");
         }
         var in = unrecorded(() -> store().open(id));
