@@ -174,8 +174,10 @@ public final class KontorClient implements AutoCloseable {
      * latest after the timeout.
      */
     public void checkHealth(Duration timeout) {
-        var impatient = new Nodes(nodes.http(), nodes.addresses(), nodes.current(), nodes.key(), timeout.dividedBy(2));
+        long began = System.nanoTime();
         for (var path : List.of("/health/ready", "/auth/me")) {
+            var left = timeout.minusNanos(System.nanoTime() - began);
+            var impatient = new Nodes(nodes.http(), nodes.addresses(), nodes.current(), nodes.key(), left);
             var _ = new Attempts(impatient, new Request("the health check", path, null, null, false)).answer();
         }
     }

@@ -17,9 +17,12 @@ import kontor.node.jars.JarCopy;
 import kontor.node.jars.JarLayout;
 import kontor.node.jars.KotlinBusinesses;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the files of a release's jars, which stay open. The first jar that has a file wins. */
 final class ClassSources implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClassSources.class);
     private static final int VERSION_OFFSET = 6;
 
     private final List<Place> places = new ArrayList<>();
@@ -51,7 +54,7 @@ final class ClassSources implements Closeable {
             var declared = new ArrayList<String>();
             for (var copy : copies) {
                 var jar = new JarFile(copy.file().toFile(), true, ZipFile.OPEN_READ, Runtime.version());
-                var inKotlin = KotlinBusinesses.in(jar);
+                var inKotlin = KotlinBusinesses.in(jar, LOG::warn);
                 unlisted.addAll(inKotlin);
                 var names = Stream.concat(JarLayout.declared(jar).stream(), inKotlin.stream())
                         .filter(name -> !name.startsWith("kontor.sdk."))

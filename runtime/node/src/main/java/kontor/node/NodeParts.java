@@ -62,14 +62,18 @@ record NodeParts(
                 config,
                 store,
                 candidate,
-                new NodeDatabases(config, store, meters)::open,
+                secrets -> {
+                    var databases = new NodeDatabases(config, store, meters).open(secrets);
+                    // After the passwords of the databases are among them, and before an eager resource can log one.
+                    Logs.strike(secrets);
+                    return databases;
+                },
                 files.open(store),
                 () -> entry.admit(store, ownership.identity(), keys),
                 () -> !paused
                         && calls.allowSteps()
                         && !new StoredPause(store, PekkoNode.CLOCK).state().paused());
         opened.push(deployments::close);
-        Logs.strike(deployments.provisions().secrets());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);
         opened.push(webhooks::close);
         var pause = StoredPause.ofNode(store, paused, inCluster);

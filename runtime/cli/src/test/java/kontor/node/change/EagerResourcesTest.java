@@ -16,12 +16,13 @@ import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.slf4j.Logger;
 
 /** Resources that a node opens before their release takes traffic. They note in a file when they are opened and closed. */
 @Tag("slow")
 class EagerResourcesTest {
-    private static final String SECRET = "tok_9f8e7d6c5b4a3210";
-
     private static final Sources FIRST = Choir.then("step(\"use\", key -> this.hall.get());")
             .edit("}); // rules", """
                     });
@@ -46,11 +47,14 @@ class EagerResourcesTest {
 
     private static final Sources BROKEN = FIRST.edit("\"one\"", "\"two\"").edit("// rules", """
             final java.util.function.Supplier<String> organ = eagerResource(() -> {
+                org.slf4j.LoggerFactory.getLogger("organ").warn("trying {}", secret("organ"));
                 throw new java.io.IOException("refused " + secret("organ"));
             });""");
 
     @TempDir
     Path folder;
+
+    private String secret = "tok_9f8e7d6c5b4a3210";
 
     private Stage start(Sources sources) throws Exception {
         return start(folder, sources, "");
@@ -59,11 +63,11 @@ class EagerResourcesTest {
     private Stage start(Path home, Sources sources, String more) throws Exception {
         return new Stage(
                 Files.createDirectories(home),
-                sources,
+                sources.jar(folder, Logger.class),
                 more
                         + "\nkontor { shards = 4, settings.notes = \"%s\", secrets.organ.file = \"%s\" }"
                                 .formatted(
-                                        folder.resolve("notes"), Files.writeString(folder.resolve("secret"), SECRET)));
+                                        folder.resolve("notes"), Files.writeString(folder.resolve("secret"), secret)));
     }
 
     private List<String> notes() {
@@ -99,7 +103,7 @@ class EagerResourcesTest {
         try (var stage = start(FIRST)) {
             var run = Choir.join(stage.operator(), "ada");
 
-            assertThatThrownBy(() -> stage.deploy(BROKEN))
+            assertThatThrownBy(() -> stage.deploy(BROKEN.jar(folder, Logger.class)))
                     .hasFieldOrPropertyWithValue("code", "KON-1141")
                     .hasMessageContainingAll("Choir.organ", "refused [secret organ]");
             awaitNotes("open one", "open two", "close two");
@@ -112,6 +116,18 @@ class EagerResourcesTest {
         try (var stage = start(FIRST)) {
             assertThat(stage.operator().get("/releases").get("items")).hasSize(1);
         }
+    }
+
+    @Test
+    @ResourceLock(Resources.SYSTEM_ERR)
+    void aSecretThatIsLoggedDuringTheFirstStartIsStruck() throws Exception {
+        // The log of this process strikes the secrets of all its earlier nodes, too.
+        secret = "tok_of_the_first_start";
+
+        var log = Logged.logOf(
+                () -> assertThatThrownBy(() -> start(BROKEN).close()).hasMessageContaining("Choir.organ"));
+
+        assertThat(log).contains("trying [secret organ]").doesNotContain(secret);
     }
 
     @Test

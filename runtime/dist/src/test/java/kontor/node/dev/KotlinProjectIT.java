@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.ZipFile;
+import kontor.kernel.lint.OutsideCall;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.step.StepResults;
 import kontor.node.Businesses;
 import kontor.node.change.Operator;
+import kontor.node.jars.KotlinBusinesses;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,7 @@ class KotlinProjectIT {
             }
             data class Defaults(val name: String, val grams: Int = 500, val spare: Int = 0, val note: String? = null, val tag: String = name + "!")
             data class Required(val name: String, val grams: Int, val isNew: Boolean = true)
-            data class Hidden(private val secret: String) { var counted = 0 }
+            data class Hidden(private val secret: String) { private var counted = 0; override fun toString() = secret + counted }
 
             abstract class Base : Business
             object Single : Base() {
@@ -59,7 +63,11 @@ class KotlinProjectIT {
                     retried(String::class.java) { "" + Clock.System.now() + Random.nextInt() }
                     all(listOf("a"), String::class.java) { it.uppercase() }
                 }
+                val late by lazy { on(`$`.Order.shipped) { } }
+                val fetching = on(`$`.Order.shipped) { java.net.URI("http://nowhere.invalid").toURL().readText() }
             }
+            val stray = on(`$`.Order.shipped) { }
+            data class Drawn(val id: String = java.util.UUID.randomUUID().toString())
             """;
 
     @TempDir
@@ -105,6 +113,25 @@ class KotlinProjectIT {
     }
 
     @Test
+    void aRuleThatNoFieldOfABusinessHoldsGetsAWarning() throws IOException {
+        var warnings = new ArrayList<String>();
+        try (var jar = new ZipFile(businesses.copies().getFirst().file().toFile())) {
+            KotlinBusinesses.in(jar, warnings::add);
+        }
+
+        assertThat(warnings)
+                .map(warning -> warning.replaceFirst(" is a rule.*", ""))
+                .containsExactlyInAnyOrder("KON-1110 tea.Careful.late", "KON-1110 tea.MoreKt.stray");
+    }
+
+    @Test
+    void readingAUrlIsACallOutsideAStep() {
+        assertThat(businesses.code().outsideCalls())
+                .extracting(OutsideCall::rule)
+                .contains("Careful.fetching");
+    }
+
+    @Test
     void aCompileErrorNamesItsLine() {
         assertThat(mistakes)
                 .filteredOn(SourceCompiler.Remark::error)
@@ -138,7 +165,7 @@ class KotlinProjectIT {
             Defaults | {'name':'a'}                               | Defaults(name=a, grams=500, spare=0, note=null, tag=a!)
             Defaults | {'name':'a','grams':0,'note':'n','tag':''} | Defaults(name=a, grams=0, spare=0, note=n, tag=)
             Required | {'name':'a','grams':0}                     | Required(name=a, grams=0, isNew=true)
-            Hidden   | {'secret':'s','counted':2}                 | Hidden(secret=s)
+            Hidden   | {'secret':'s','counted':2}                 | s2
             """)
     void aDataClassIsReadWithItsDefaultsAndSurvivesAsTheResultOfAStep(String type, String json, String expected)
             throws Exception {
@@ -146,6 +173,7 @@ class KotlinProjectIT {
 
         assertThat(value).hasToString(expected);
         assertThat(Json.as(StepResults.stored(value, value.getClass(), "a step"), value.getClass()))
+                .hasToString(expected)
                 .isEqualTo(value);
     }
 
@@ -153,6 +181,7 @@ class KotlinProjectIT {
     void aMissingPropertyWithoutADefaultIsNotReadAsZeroOrNull() {
         assertThatThrownBy(() -> read("Required", "{'name':'a'}")).hasMessageContaining("'grams' is missing");
         assertThatThrownBy(() -> read("Required", "{'grams':1}")).hasMessageContaining("parameter name");
+        assertThatThrownBy(() -> read("Drawn", "{}")).hasMessageContaining("not constant");
     }
 
     @Test

@@ -30,6 +30,7 @@ public enum Reach {
     /** The methods of libraries whose way to the JDK is too long to follow, by the beginning of their class's name. */
     private static final List<Methods> CLIENTS = List.of(
             client(HTTP, "okhttp3/", "Call\\.(execute|enqueue)|OkHttpClient\\.newWebSocket"),
+            client(HTTP, "kotlin/io/", "TextStreamsKt\\.readBytes"),
             client(HTTP, "retrofit2/", "Call\\.(execute|enqueue)"),
             client(HTTP, "org/apache/http/", ".*(Http(Async)?Client|fluent/(Request|Executor))\\.execute"),
             client(HTTP, "org/apache/hc/", ".*(Http(Async)?Client|fluent/(Request|Executor))\\.execute(Open)?"),

@@ -5,9 +5,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -79,16 +83,39 @@ public record DataClass(Constructor<?> primary, List<String> names, List<Method>
     @Nullable
     String propertyOf(String getter) {
         return names.stream()
-                .filter(name -> getter.equals(name.matches("is[^a-z].*") ? name : "get" + capitalized(name)))
+                .filter(name -> getter.equals(getterOf(name)))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Whether a name is that of a parameter of the constructor, for which the class has no public getter. */
-    boolean isWithoutGetter(String property) {
-        return names.contains(property)
-                && Stream.of(primary.getDeclaringClass().getMethods())
-                        .noneMatch(method -> property.equals(propertyOf(method.getName())));
+    /** Whether a field holds a part of the value that no public getter returns. A logger or a lazy delegate does not. */
+    boolean isPrivateState(Field field) {
+        var getter = getterOf(field.getName());
+        return (names.contains(field.getName()) || (field.getName().indexOf('$') < 0 && isValue(field.getType())))
+                && !Modifier.isStatic(field.getModifiers())
+                && !Modifier.isTransient(field.getModifiers())
+                && Stream.of(field.getDeclaringClass().getMethods())
+                        .noneMatch(method -> method.getName().equals(getter));
+    }
+
+    private static boolean isValue(Class<?> type) {
+        return type.isPrimitive()
+                || type.isEnum()
+                || type.isRecord()
+                || of(type) != null
+                || Stream.of(
+                                String.class,
+                                Number.class,
+                                Boolean.class,
+                                Temporal.class,
+                                UUID.class,
+                                Collection.class,
+                                Map.class)
+                        .anyMatch(kind -> kind.isAssignableFrom(type));
+    }
+
+    private static String getterOf(String property) {
+        return property.matches("is[^a-z].*") ? property : "get" + capitalized(property);
     }
 
     private static String capitalized(String name) {

@@ -78,7 +78,12 @@ final class DataClassJson extends SimpleModule {
                 return null;
             }
             var data = DataClass.of(field.getDeclaringClass());
-            return data != null && data.isWithoutGetter(field.getName()) ? PropertyName.USE_DEFAULT : null;
+            return data != null && data.isPrivateState(field.getAnnotated()) ? PropertyName.USE_DEFAULT : null;
+        }
+
+        @Override
+        public @Nullable PropertyName findNameForDeserialization(Annotated annotated) {
+            return findNameForSerialization(annotated);
         }
 
         @Override
@@ -119,7 +124,16 @@ final class DataClassJson extends SimpleModule {
             var data = Objects.requireNonNull(DataClass.of(getValueClass()));
             try {
                 var value = create(data, arguments, omitted);
+                var again = create(data, arguments, omitted);
                 for (int i : omitted.stream().toArray()) {
+                    if (varies(
+                            data.components().get(i).invoke(value),
+                            data.components().get(i).invoke(again))) {
+                        return context.reportInputMismatch(
+                                getValueClass(),
+                                "'%s' is missing, and its default value is not constant",
+                                data.names().get(i));
+                    }
                     if (isLacking(data, value, arguments, omitted, i)) {
                         return context.reportInputMismatch(
                                 getValueClass(),
@@ -131,6 +145,11 @@ final class DataClassJson extends SimpleModule {
             } catch (ReflectiveOperationException e) {
                 return context.handleInstantiationProblem(getValueClass(), arguments, rewrapCtorProblem(context, e));
             }
+        }
+
+        // A replay must read the same value each time.
+        private static boolean varies(@Nullable Object one, @Nullable Object other) {
+            return one instanceof Comparable && !one.equals(other);
         }
 
         /**

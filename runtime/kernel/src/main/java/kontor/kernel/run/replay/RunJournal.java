@@ -407,6 +407,15 @@ public final class RunJournal {
         }
     }
 
+    /** Checks, for code on trial, that it reads a recorded result without loss. The supplier names a changed value, or returns null. */
+    public void requireUnchanged(Supplier<@Nullable String> changed) {
+        var path = trial != null && hasOwnCode ? changed.get() : null;
+        if (path != null) {
+            differs("the answer to step " + (next - 1) + " has a value that its new type would change"
+                    + (path.isEmpty() ? "" : ", at " + path));
+        }
+    }
+
     /**
      * Checks, for code on trial, that this is the {@code each} that the row's parent recorded, and not another one in
      * its place.

@@ -112,7 +112,9 @@ public final class OwnSteps {
         var translated = shape.translated(value);
         journal.requireComplete(() -> shape.lacking(translated));
         try {
-            return Json.as(translated, type);
+            var result = Json.as(translated, type);
+            journal.requireUnchanged(() -> ResultShape.changed(translated, Json.of(result)));
+            return result;
         } catch (KontorException e) {
             throw end(new End.Threw(
                     Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + Excerpts.detail(e)));

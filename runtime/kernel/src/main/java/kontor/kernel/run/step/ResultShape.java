@@ -44,6 +44,33 @@ public final class ResultShape {
         return lacking(shape, value).findFirst().orElse(null);
     }
 
+    /** Returns the path of a recorded fraction that other code reads as an integer, or of a null that it reads as 0 or false; null if there is none. */
+    static @Nullable String changed(JsonNode recorded, JsonNode read) {
+        return changed("", recorded, read).findFirst().orElse(null);
+    }
+
+    private static Stream<String> changed(String path, JsonNode recorded, JsonNode read) {
+        if (recorded.isObject()) {
+            return recorded.propertyStream()
+                    .flatMap(member ->
+                            changed(path + "/" + member.getKey(), member.getValue(), read.path(member.getKey())));
+        }
+        if (recorded.isArray() && read.size() == recorded.size()) {
+            // A set may come back in another order, so only a fraction that an integer has cut is looked for.
+            boolean isCut = recorded.valueStream().anyMatch(ResultShape::hasFraction)
+                    && read.valueStream().allMatch(JsonNode::isIntegralNumber);
+            return isCut ? Stream.of(path) : Stream.empty();
+        }
+        boolean isLost = recorded.isNull()
+                ? read.isNumber() || read.isBoolean()
+                : hasFraction(recorded) && read.isIntegralNumber();
+        return isLost ? Stream.of(path) : Stream.empty();
+    }
+
+    private static boolean hasFraction(JsonNode value) {
+        return value.isFloatingPointNumber() && !value.canConvertToExactIntegral();
+    }
+
     // A component that was recorded as null is not lacking: the body has returned it so.
     private static Stream<String> lacking(Shape shape, JsonNode value) {
         return switch (shape) {

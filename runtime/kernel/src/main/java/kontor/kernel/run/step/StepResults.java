@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns the result of a business's own code into JSON, and proves at once that a replay can read it. */
 public final class StepResults {
     private static final String ADVICE =
-            "; return text, a number, a record or an array of records, such as Offer[].class. A record keeps the types of its lists and maps";
+            "; return text, a number, a record (in Kotlin, a data class) or an array of records, such as Offer[].class. A record keeps the types of its lists and maps";
 
     /** The parts of Jackson's messages about its settings and its input, which an author cannot change. */
     private static final Pattern JACKSONS_ADVICE = Pattern.compile(
