@@ -54,7 +54,7 @@ final class ClassSources implements Closeable {
             var declared = new ArrayList<String>();
             for (var copy : copies) {
                 var jar = new JarFile(copy.file().toFile(), true, ZipFile.OPEN_READ, Runtime.version());
-                var inKotlin = KotlinBusinesses.in(jar, LOG::warn);
+                var inKotlin = KotlinBusinesses.in(copy.name(), jar, LOG::warn);
                 unlisted.addAll(inKotlin);
                 var names = Stream.concat(JarLayout.declared(jar).stream(), inKotlin.stream())
                         .filter(name -> !name.startsWith("kontor.sdk."))

@@ -121,7 +121,7 @@ public final class Rehearsal {
             }
         }
         var replayed = new RunReplay(code, provisions, Set.copyOf(List.of(executed)), file).replay();
-        System.out.println(replayed);
+        System.err.println(replayed);
         return replayed;
     }
 

@@ -15,9 +15,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Settings, secrets and resources on a node, through restarts and releases. */
 @Tag("slow")
+@ResourceLock(Resources.SYSTEM_ERR)
 class ProvisionsTest {
     private static final String TOKEN = "tok_9f8e7d6c5b4a3210";
     private static final String CHOIR = "choir@example.com";

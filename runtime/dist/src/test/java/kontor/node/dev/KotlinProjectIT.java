@@ -116,7 +116,8 @@ class KotlinProjectIT {
     void aRuleThatNoFieldOfABusinessHoldsGetsAWarning() throws IOException {
         var warnings = new ArrayList<String>();
         try (var jar = new ZipFile(businesses.copies().getFirst().file().toFile())) {
-            KotlinBusinesses.in(jar, warnings::add);
+            KotlinBusinesses.in("tea.jar", jar, warnings::add);
+            assertThat(KotlinBusinesses.in("test-classes", jar, warnings::add)).isEmpty();
         }
 
         assertThat(warnings)

@@ -1,14 +1,14 @@
 package kontor.node.process;
 
 /** The extent of the tests of processes. {@code -Dkontor.chaos=long} adds load, repetitions and the long faults. */
-final class Chaos {
+public final class Chaos {
     static final String PROPERTY = "kontor.chaos";
     static final String LONG = "long";
     static final boolean IS_LONG = LONG.equals(System.getProperty(PROPERTY));
 
     private Chaos() {}
 
-    static int size(int inEveryBuild, int whenLong) {
+    public static int size(int inEveryBuild, int whenLong) {
         return IS_LONG ? whenLong : inEveryBuild;
     }
 }

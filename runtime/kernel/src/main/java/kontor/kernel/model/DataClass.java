@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param primary the primary constructor
  * @param names the names of its parameters
- * @param components the methods {@code component1} and following
+ * @param components the methods that return their values
  */
 @ApiStatus.Internal
 public record DataClass(Constructor<?> primary, List<String> names, List<Method> components) {

@@ -110,12 +110,13 @@ public interface Queries {
      */
     default CompletionStage<Page<RunRecord>> runsOf(
             String release, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
-        return runsMatching(run -> run.release().id().equals(release), state, rule, limit, cursor);
+        return runsMatching(this, run -> run.release().id().equals(release), state, rule, limit, cursor);
     }
 
     /** Like {@link #runsOf}, for the runs that pass a test. */
     @ApiStatus.Internal
-    default CompletionStage<Page<RunRecord>> runsMatching(
+    static CompletionStage<Page<RunRecord>> runsMatching(
+            Queries store,
             Predicate<RunRecord> test,
             @Nullable RunState state,
             @Nullable String rule,
@@ -130,7 +131,7 @@ public interface Queries {
 
             CompletionStage<Page<RunRecord>> from(@Nullable String place) {
                 // Reads no more than the page has room for, so that the store's cursor can be the page's.
-                return runs(state, rule, limit - found.size(), place).thenCompose(page -> {
+                return store.runs(state, rule, limit - found.size(), place).thenCompose(page -> {
                     for (var run : page.items()) {
                         if (test.test(run)) {
                             found.add(run);

@@ -18,9 +18,12 @@ import kontor.sdk.spi.Code;
 
 /** Finds the businesses that are written in Kotlin, which the annotation processor does not see. */
 public final class KotlinBusinesses {
-    /** The compiler's mark of a module, unless that is one of Kotlin's own libraries or holds tests. */
+    /** The compiler's mark of a module, unless that is one of Kotlin's own libraries. */
     private static final Pattern MODULE =
-            Pattern.compile("META-INF/(?!kotlin-stdlib|kotlin-reflect|kotlinx-)[^/]+(?<![-_]test)\\.kotlin_module");
+            Pattern.compile("META-INF/(?!kotlin-stdlib|kotlin-reflect|kotlinx-)[^/]+\\.kotlin_module");
+
+    /** The folders of compiled tests in Maven and Gradle, which a node that runs from an IDE has on its class path. */
+    private static final Pattern OF_TESTS = Pattern.compile("test(-classes)?(\\.jar)?");
 
     private static final String BUSINESS = Business.class.getName().replace('.', '/');
 
@@ -34,8 +37,10 @@ public final class KotlinBusinesses {
     private KotlinBusinesses() {}
 
     /** Returns the names of a jar's concrete Kotlin businesses. A list that the author has written takes precedence. */
-    public static List<String> in(ZipFile jar, Consumer<String> warnings) throws IOException {
-        if (jar.stream().noneMatch(entry -> MODULE.matcher(entry.getName()).matches())
+    public static List<String> in(String name, ZipFile jar, Consumer<String> warnings) throws IOException {
+        if (OF_TESTS.matcher(name).matches()
+                || jar.stream()
+                        .noneMatch(entry -> MODULE.matcher(entry.getName()).matches())
                 || JarLayout.hasAuthorsList(jar)) {
             return List.of();
         }
@@ -47,7 +52,7 @@ public final class KotlinBusinesses {
                 types.put(model.thisClass().asInternalName(), type(model));
                 if (isKotlin(model)) {
                     strayRules(model)
-                            .forEach(name -> warnings.accept(Code.RULE_WITHOUT_FIELD + " " + name
+                            .forEach(rule -> warnings.accept(Code.RULE_WITHOUT_FIELD + " " + rule
                                     + " is a rule that no business holds in a field, so it never runs unless one refers to it;"
                                     + " write `val name = on(...)` in the class of a business"));
                 }

@@ -17,6 +17,7 @@ import kontor.kernel.access.Permission;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunWithSteps;
@@ -177,7 +178,7 @@ public final class RunsRoutes {
                 && (release == null || run.release().id().equals(release));
         var page = filter.page(
                 (limit, cursor) -> subject != null
-                        ? context.store().runsMatching(isAbout, state, rule, limit, cursor)
+                        ? Queries.runsMatching(context.store(), isAbout, state, rule, limit, cursor)
                         : release == null
                                 ? context.store().runs(state, rule, limit, cursor)
                                 : context.store().runsOf(release, state, rule, limit, cursor),

@@ -169,11 +169,15 @@ public final class StepResults {
                                         + entry.getKey().getClass().getSimpleName() + " does not come back equal"));
             case Object[] all
             when back instanceof Object[] others -> lostClass(Arrays.asList(all), Arrays.asList(others));
-            case Record record when back.getClass() == record.getClass() -> lostComponent(record, back);
+            case Record record
+            when back.getClass() == record.getClass() ->
+                lostComponent(
+                        Stream.of(record.getClass().getRecordComponents()).map(RecordComponent::getAccessor),
+                        record,
+                        back);
             case Object data
-            when back.getClass() == data.getClass() && DataClass.of(data.getClass()) instanceof DataClass type ->
-                first(type.components().stream()
-                        .map(component -> lostClass(read(component, data), read(component, back))));
+            when back.getClass() == data.getClass() && DataClass.of(data.getClass()) != null ->
+                lostComponent(Objects.requireNonNull(DataClass.of(data.getClass())).components().stream(), data, back);
             case JsonNode _ when back instanceof JsonNode -> null;
             default ->
                 value.getClass().isInstance(back) || back.getClass().isInstance(value)
@@ -188,10 +192,8 @@ public final class StepResults {
         return first(values.stream().limit(back.size()).map(value -> lostClass(value, others.next())));
     }
 
-    private static @Nullable String lostComponent(Record record, Object back) {
-        return first(Stream.of(record.getClass().getRecordComponents())
-                .map(RecordComponent::getAccessor)
-                .map(component -> lostClass(read(component, record), read(component, back))));
+    private static @Nullable String lostComponent(Stream<Method> accessors, Object value, Object back) {
+        return first(accessors.map(accessor -> lostClass(read(accessor, value), read(accessor, back))));
     }
 
     private static @Nullable String first(Stream<@Nullable String> findings) {
