@@ -61,13 +61,16 @@ class ChangedRulesTest extends OnStage {
     @Test
     void aRunStaysIfTheNewTypeOfAResultWouldChangeItsRecordedValue() throws Exception {
         var first = begin(Choir.then("")
-                .edit("mail(\"Hello\");", "step(\"tune\", Pitch.class, key -> new Pitch(1.9, null));")
+                .edit(
+                        "mail(\"Hello\");",
+                        "step(\"tune\", Pitch[].class, key -> new Pitch[] {new Pitch(2, 5), new Pitch(1.9, null)});")
                 .type("choir.Pitch", "record Pitch(double hertz, @Nullable Integer cents) {}"));
 
         var cut = stage.deploy(first.edit("double hertz", "int hertz").edit("1.9", "1"));
         var zeroed = stage.deploy(first.edit("@Nullable Integer", "int").edit(", null)", ", 0)"));
-        var widened =
-                stage.deploy(first.edit("double hertz", "BigDecimal hertz").edit("1.9", "BigDecimal.ONE"));
+        var widened = stage.deploy(first.edit("double hertz", "BigDecimal hertz")
+                .edit("1.9", "BigDecimal.ONE")
+                .edit("Pitch(2,", "Pitch(BigDecimal.TWO,"));
 
         assertThat(cut.lines()).anyMatch(line -> line.contains("1 stay") && line.contains("/hertz"));
         assertThat(zeroed.lines()).anyMatch(line -> line.contains("1 stay") && line.contains("/cents"));
