@@ -54,7 +54,7 @@ class EagerResourcesTest {
     @TempDir
     Path folder;
 
-    private String secret = "tok_9f8e7d6c5b4a3210";
+    private String secret = "tok_of_the_old_organ";
 
     private Stage start(Sources sources) throws Exception {
         return start(folder, sources, "");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.Resources;
 @Tag("slow")
 @ResourceLock(Resources.SYSTEM_ERR)
 class FailedRunsTest {
-    private static final String SECRET = "tok_9f8e7d6c5b4a3210";
+    private static final String SECRET = "tok_of_the_busy_till";
 
     @TempDir
     Path folder;

@@ -126,7 +126,7 @@ class ConsoleRolesTest {
     }
 
     @Test
-    void aRunHasButtonsOnlyForThoseWhoMayOperateIt() {
+    void aRunHasButtonsOnlyForThoseWhoMayOperateOrExportIt() {
         var sleeping = "/runs?state=sleeping&rule=AcmeAnalytics.Lifecycle.trialOver";
         Caller.await(() -> !office.root().get(sleeping).each("id").isEmpty());
         var buttons = Map.of("reader", new String[] {}, "operate", new String[] {"Wake", "Cancel"});
@@ -141,7 +141,8 @@ class ConsoleRolesTest {
                 assertThat(page.locator("main .actions button")).hasCount(expected.length);
                 page.locator("tbody a").first().click();
                 assertThat(page.locator("dl.facts .state")).hasText("sleeping");
-                assertThat(page.locator("main .action button")).hasText(expected);
+                assertThat(page.locator("main .action button"))
+                        .hasText(role.equals("reader") ? new String[] {"Export"} : expected);
             }
         });
     }

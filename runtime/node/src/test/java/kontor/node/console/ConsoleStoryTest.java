@@ -139,15 +139,15 @@ class ConsoleStoryTest {
     }
 
     @Test
-    void aFailedRunIsDismissedAndThenHasNoButtons() {
+    void aFailedRunIsDismissedAndThenCanOnlyBeExported() {
         var run = run(console.signup(fresh("print"), "Ada", "print"), "Desk.print");
         console.await("/runs/" + run, "/state", "failed");
         try (var window = console.open()) {
             var page = window.go("runs/" + run);
-            assertThat(page.locator("main .action button")).hasText(new String[] {"Retry", "Dismiss"});
+            assertThat(page.locator("main .action button")).hasText(new String[] {"Retry", "Dismiss", "Export"});
             button(page, "Dismiss").click();
             assertThat(page.locator("dl.facts .state")).hasText("cancelled");
-            assertThat(page.locator("main .action button")).hasCount(0);
+            assertThat(page.locator("main .action button")).hasText(new String[] {"Export"});
         }
     }
 
