@@ -142,11 +142,17 @@ final class ReplayVerdict {
 
     private boolean hasFailedInNextStep() {
         var error = run.error();
-        if (error == null || OF_CODE.contains(error.code()) || awaitsBranches) {
+        var last = open.steps().isEmpty() ? null : open.steps().getLast();
+        // The body of a step can fail with this code, too.
+        boolean isMisfitInBody = error != null
+                && Code.BODY_MISFIT.is(error.code())
+                && last != null
+                && last.outcome() == null
+                && StepKind.of(last).isOwnCode();
+        if (error == null || (OF_CODE.contains(error.code()) && !isMisfitInBody) || awaitsBranches) {
             return false;
         }
         // The code has handled a recorded failure that it used to pass on.
-        var last = open.steps().isEmpty() ? null : open.steps().getLast();
         return last == null
                 || !(last.outcome() instanceof Refused refused
                         && !StepKind.UNDOING.is(last)

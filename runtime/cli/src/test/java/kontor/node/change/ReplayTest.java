@@ -205,7 +205,9 @@ class ReplayTest {
     void aNamedStepNeedsItsDatabaseKeepsItsTimeoutAndIsNeitherMisspeltNorStubbed() {
         var posted = failed("posted");
         var late = failed("late");
+        var misfit = failed("misfit");
 
+        assertThatThrownBy(() -> faulty().replay(misfit)).hasMessageContaining("replay(file, \"parse\")");
         assertThatThrownBy(() -> faulty().replay(posted, "books.post")).hasMessageContaining("withDatabase");
         assertThatThrownBy(() ->
                         faulty().withDatabase("books", "jdbc:sqlite::memory:").replay(posted, "books.post"))

@@ -7,7 +7,7 @@ public final class Till {
             .type("till.Sale", """
                     @Noun public record Sale(String id, long amount) {
                         @Verb({"plain", "stepped", "insistent", "undone", "branched", "rows", "missing", "named", "slow", "keyed", "asks",
-"posted", "late", "filed", "unwound", "spins", "outside"})
+"posted", "late", "filed", "unwound", "spins", "outside", "misfit"})
                         public record Code(String id, String code) {}
                         @Verb(reply = Sale.class) public record Price(String id, String code) {}
                         @Verb public record Batched(String id, String code) {}
@@ -75,6 +75,8 @@ public final class Till {
                             while (!sale.id().isEmpty()) {}
                         }).timeout(seconds(1)).retry(ONCE);
                         final Rule outside = on($.Sale.outside, sale -> Codes.read(sale.code() + new java.io.File("none").exists())).retry(ONCE);
+                        final Rule misfit = on($.Sale.misfit, sale ->
+                                step("parse", key -> { throw new KontorException("KON-1422", "no fit"); })).retry(ONCE);
                         final Rule batched = onBatch($.Sale.batched, all -> all.forEach(sale -> Codes.read(sale.code())))
                                 .batch(2, days(1)).retry(ONCE);
                     }""");

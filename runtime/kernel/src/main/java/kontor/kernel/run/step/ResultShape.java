@@ -53,7 +53,7 @@ public final class ResultShape {
         var before = byPath(recorded);
         var after = byPath(read);
         return before.keySet().stream()
-                .filter(path -> isLost(before.get(path), after.getOrDefault(path, List.of())))
+                .filter(path -> isLost(before.getOrDefault(path, List.of()), after.getOrDefault(path, List.of())))
                 .findFirst()
                 .orElse(null);
     }
