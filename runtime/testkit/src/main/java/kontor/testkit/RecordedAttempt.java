@@ -1,7 +1,6 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +23,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Excerpts;
 import kontor.sdk.spi.Code;
+import kontor.testkit.virtual.VirtualWorkers;
 import org.jspecify.annotations.Nullable;
 
 /** Executes a rule against the record of one run, up to its first step without an outcome. Timeouts apply unless a debugger can attach. */
@@ -81,9 +81,7 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
     }
 
     private static <T> T await(CompletableFuture<T> result, @Nullable Duration timeout, Supplier<T> late) {
-        boolean isDebugged = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(flag -> flag.startsWith("-agentlib:jdwp"));
-        if (timeout == null || isDebugged) {
+        if (timeout == null || VirtualWorkers.isDebugged()) {
             return result.join();
         }
         return result.thenApply(Optional::of)

@@ -44,9 +44,8 @@ public final class StackTraces {
     /** Returns the stack trace of an exception and its causes, or null if they cannot be read. The filter gets each whole message. */
     public static @Nullable String of(Throwable thrown, UnaryOperator<String> filter) {
         try {
-            var recorded = thrown instanceof RecordedFailure failure ? failure.stackTrace() : null;
-            if (recorded != null) {
-                return recorded;
+            if (thrown instanceof RecordedFailure failure) {
+                return failure.stackTrace();
             }
             var links = links(thrown, filter);
             var own = ownFrames(links);

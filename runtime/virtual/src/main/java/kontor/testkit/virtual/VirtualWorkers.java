@@ -7,10 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import kontor.kernel.guard.Workers;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The workers of a virtual node. Their time is real: virtual time stands still while a business's code executes. */
-final class VirtualWorkers implements Workers {
+@ApiStatus.Internal
+public final class VirtualWorkers implements Workers {
     private static final Executor POOL = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("rehearsed-", 1).factory());
 
@@ -43,7 +45,7 @@ final class VirtualWorkers implements Workers {
     }
 
     /** Whether a debugger can attach to this process. Code at a breakpoint must not be given up. */
-    static boolean isDebugged() {
+    public static boolean isDebugged() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .anyMatch(flag -> flag.startsWith("-agentlib:jdwp"));
     }

@@ -177,11 +177,14 @@ public final class RunsRoutes {
                 && filter.missing(run) == null
                 && (release == null || run.release().id().equals(release));
         var page = filter.page(
-                (limit, cursor) -> subject != null
-                        ? Queries.runsMatching(context.store(), isAbout, state, rule, limit, cursor)
-                        : release == null
-                                ? context.store().runs(state, rule, limit, cursor)
-                                : context.store().runsOf(release, state, rule, limit, cursor),
+                (limit, cursor) -> {
+                    if (subject != null) {
+                        return Queries.runsMatching(context.store(), isAbout, state, rule, limit, cursor);
+                    }
+                    return release == null
+                            ? context.store().runs(state, rule, limit, cursor)
+                            : context.store().runsOf(release, state, rule, limit, cursor);
+                },
                 run -> filter.seesRule(run.rule()));
         var runs = page.items().stream().map(new RunViews(filter)::listed);
         return Reply.json(200, new Runs(runs.toList(), page.cursor()));
