@@ -87,7 +87,8 @@
         <executions>
           <execution>
             <id>virtual-node</id>
-            <phase>process-classes</phase>
+            <!-- Before the compiler, which would otherwise see the copies of an earlier build. -->
+            <phase>process-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
