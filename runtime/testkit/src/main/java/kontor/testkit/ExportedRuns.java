@@ -76,9 +76,6 @@ final class ExportedRuns {
             throw new AssertionError(
                     "run " + recorded.run().id() + " fails with " + keys.code() + ": " + keys.detail());
         }
-        if (model.rule(retried.run().rule()) == null) {
-            return Optional.of("the rule is gone");
-        }
         return provisions.during(provided -> RecordedAttempt.of(model, retried, provided, _ -> false))
                         instanceof RecordedAttempt.Stop.Differs differs
                 ? Optional.of(differs.reason())

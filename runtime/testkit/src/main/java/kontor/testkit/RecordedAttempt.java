@@ -1,17 +1,15 @@
 package kontor.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Precedent;
@@ -23,6 +21,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Excerpts;
 import kontor.sdk.spi.Code;
+import kontor.testkit.virtual.OwnBodies;
 import kontor.testkit.virtual.VirtualWorkers;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +43,9 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
         /** The {@code undo} blocks have ended, and the run ends with the error that caused them. */
         record Compensated(Refused error) implements Stop {}
 
+        /** The run is a member of a batch, so another run has executed its code. */
+        record InBatch(String leader) implements Stop {}
+
         /** {@code index} is that of the recorded step in whose place the code requests another, or -1. */
         record Differs(String reason, int index, @Nullable String place) implements Stop {}
 
@@ -64,30 +66,29 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
 
     /** {@code executes} is asked whether the body of a step without an outcome is to be executed, by its name. */
     static Stop of(Model model, OpenRun open, Provisions provisions, Predicate<String> executes) {
+        var leader = BatchSteps.leaderOf(open.steps());
+        if (leader != null) {
+            return new Stop.InBatch(leader.run());
+        }
         var attempt = new RecordedAttempt(model, open, provisions, executes);
         var run = open.run().uncancelled().in(RunState.RUNNING);
         var thread = Thread.ofVirtual()
                 .name("replay of " + run.id())
                 .uncaughtExceptionHandler((_, failure) -> attempt.stop.completeExceptionally(failure))
                 .start(() -> attempt.replay(new Ticket(run, open.message(), open.steps(), false)));
-        var timeout = Objects.requireNonNull(model.rule(run.rule())).options().timeout();
-        return await(
-                attempt.stop,
-                timeout,
-                () -> new Stop.Failed(new Refused(
+        var rule = model.rule(run.rule());
+        var timeout = rule == null ? null : rule.options().timeout();
+        if (timeout == null || VirtualWorkers.isDebugged()) {
+            return attempt.stop.join();
+        }
+        return attempt.stop
+                .thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join()
+                .orElseGet(() -> new Stop.Failed(new Refused(
                         Code.TIMED_OUT.id(),
                         "the rule was at work for longer than its timeout of " + timeout,
                         StackTraces.ofThread(thread.getStackTrace()))));
-    }
-
-    private static <T> T await(CompletableFuture<T> result, @Nullable Duration timeout, Supplier<T> late) {
-        if (timeout == null || VirtualWorkers.isDebugged()) {
-            return result.join();
-        }
-        return result.thenApply(Optional::of)
-                .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join()
-                .orElseGet(late);
     }
 
     private void stop(Stop at) {
@@ -147,13 +148,7 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
     @Override
     public OwnCode.Ending execute(OwnCode code) {
         hasExecuted = true;
-        // The body must not see the run, which belongs to this thread.
-        var body = new CompletableFuture<OwnCode.Ending>();
-        var thread = Thread.startVirtualThread(() -> body.complete(code.execute()));
-        var ending = await(body, code.timeout(), () -> {
-            code.interrupt(thread::interrupt);
-            return code.timedOut();
-        });
+        var ending = OwnBodies.execute(code, code::execute);
         if (ending instanceof OwnCode.Ending.Failed(var error, var detail, var trace)) {
             stop(new Stop.Failed(new Refused(error, detail, trace)));
         }

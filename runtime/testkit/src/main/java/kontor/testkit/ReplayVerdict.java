@@ -70,6 +70,11 @@ final class ReplayVerdict {
                         null,
                         "is compensated, and then ends with its original error " + error.code() + ": "
                                 + error.detail());
+            case Stop.InBatch(var leader) ->
+                throw failure(
+                        "has no steps of its own to replay: its batch was executed by the run " + leader
+                                + ", which had been deleted at the time of the export",
+                        null);
             case Stop.Failed(var error) -> failed(error);
             case Stop.Returned(var value) -> returned(value);
             case Stop.Reached next -> reached(next);

@@ -4,11 +4,17 @@ import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import kontor.kernel.flow.GateSignal.Leader;
+import kontor.kernel.message.Wire;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.BatchSteps;
 import kontor.node.policy.Ticketing;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Replayed.Ending;
@@ -199,6 +205,20 @@ class ReplayTest {
             assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("till.Codes.read");
             assertThat(fixed().replay(file).ending()).isEqualTo(Ending.COMPLETED);
         }
+    }
+
+    @Test
+    void aMemberWhoseBatchWasDeletedIsRefusedInsteadOfAwaited() throws Exception {
+        var runs = List.of(
+                till.send("Sale.batched", "{'id':'d-1','code':'1'}"),
+                till.send("Sale.batched", "{'id':'d-2','code':'2'}"));
+        runs.forEach(run -> till.awaitState(run, "completed"));
+        var line = (ObjectNode) Json.parseOwn(Files.readString(export(till, runs.getFirst())));
+        var leader = new Leader("r-deleted", 0, 0);
+        line.putArray("steps").add(Wire.tree(BatchSteps.following(leader, Instant.EPOCH)));
+        var file = Files.writeString(folder.resolve("member.ndjson"), Json.text(line));
+
+        assertThatThrownBy(() -> faulty().replay(file)).hasMessageContaining("executed by the run r-deleted");
     }
 
     @Test

@@ -10,15 +10,17 @@ import java.util.function.Supplier;
 import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Executes the body of a step while the driver waits. It takes no virtual time, so its timeout counts in real time. */
-final class OwnBodies {
+@ApiStatus.Internal
+public final class OwnBodies {
     /** The time for which the story waits for an interrupted body, so that the next attempt does not overlap with it. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private OwnBodies() {}
 
-    static Ending execute(OwnCode code, Supplier<Ending> body) {
+    public static Ending execute(OwnCode code, Supplier<Ending> body) {
         var ending = new FutureTask<>(body::get);
         var thread = Thread.ofVirtual().name(code.title()).start(ending);
         try {
@@ -28,7 +30,7 @@ final class OwnBodies {
             try {
                 return ending.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                thread.interrupt();
+                code.interrupt(thread::interrupt);
                 return thread.join(GRACE) && ending.get() instanceof Ending.Returned late ? late : code.timedOut();
             }
         } catch (ExecutionException e) {
