@@ -10,7 +10,6 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.spi.Code;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -280,13 +279,6 @@ public record RunRecord(
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** Whether an id is the run's subject, or the row of an {@code each} that it runs for. */
-    @ApiStatus.Internal
-    public boolean isAbout(@Nullable String id) {
-        // The row of a branch is the place of its item, with which its subject ends.
-        return id != null && (id.equals(subject) || (id.equals(row) && !subject.endsWith("." + row)));
     }
 
     /** Whether the run was cancelled but has not stopped yet. */

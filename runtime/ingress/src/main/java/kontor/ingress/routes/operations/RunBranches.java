@@ -14,6 +14,7 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
@@ -91,6 +92,14 @@ final class RunBranches {
                         .flatMap(item -> runsOf(parent, step.index(), item)))
                 .map(RunBrief::id)
                 .toList();
+    }
+
+    /** Whether a run executes a branch. The message is read only if a row's id equals the number of its page, as a branch's does. */
+    boolean isBranch(RunRecord run) {
+        return run.message().endsWith("." + run.row())
+                && Futures.await(context.store().message(run.source(), run.message()))
+                        .map(logged -> EachPage.isBranch(logged.message()))
+                        .orElse(true);
     }
 
     private Stream<RunBrief> runsOf(String parent, int step, int item) {

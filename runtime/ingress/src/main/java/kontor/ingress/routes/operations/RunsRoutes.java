@@ -2,6 +2,7 @@ package kontor.ingress.routes.operations;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -173,9 +174,10 @@ public final class RunsRoutes {
         var subject = query.text("subject");
         // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess
         // them.
-        Predicate<RunRecord> isAbout = run -> run.isAbout(subject)
-                && filter.missing(run) == null
-                && (release == null || run.release().id().equals(release));
+        Predicate<RunRecord> isAbout =
+                run -> (Objects.equals(subject, run.subject()) || Objects.equals(subject, run.row()))
+                        && filter.missing(run) == null
+                        && (release == null || run.release().id().equals(release));
         var page = filter.page(
                 (limit, cursor) -> {
                     if (subject != null) {
@@ -186,7 +188,10 @@ public final class RunsRoutes {
                             : context.store().runsOf(release, state, rule, limit, cursor);
                 },
                 run -> filter.seesRule(run.rule()));
-        var runs = page.items().stream().map(new RunViews(filter)::listed);
+        // The row of a branch is the place of its item, and not an entity's id.
+        var runs = page.items().stream()
+                .filter(run -> subject == null || subject.equals(run.subject()) || !branches.isBranch(run))
+                .map(new RunViews(filter)::listed);
         return Reply.json(200, new Runs(runs.toList(), page.cursor()));
     }
 
