@@ -54,6 +54,11 @@ class KotlinProjectIT {
                     TimeSource.Monotonic.markNow()
                     var total = 0
                     step("add") { total = 1 }
+                    val tally = Tally()
+                    step("count") { tally.sum += 1 }
+                    hashSetOf(Size.SMALL, Size.EXTRA_LARGE).forEach { sleep(days(1)) }
+                    for ((size, _) in hashMapOf(Size.SMALL to 1)) step(size.name) { }
+                    setOf(Size.SMALL, Size.EXTRA_LARGE).forEach { sleep(days(1)) }
                 }
             }
             class Careful : Business {
@@ -67,6 +72,7 @@ class KotlinProjectIT {
                 val fetching = on(`$`.Order.shipped) { java.net.URI("http://nowhere.invalid").toURL().readText() }
             }
             val stray = on(`$`.Order.shipped) { }
+            class Tally { var sum = 0 }
             data class Drawn(val id: String = java.util.UUID.randomUUID().toString())
             """;
 
@@ -144,6 +150,7 @@ class KotlinProjectIT {
     @Test
     void theClockAndRandomNumbersGetWarningsOutsideAStepAndNoneInsideOne() {
         var code = businesses.code();
+        var unordered = "iterates over a collection without an order, whose sequence differs between JVMs";
 
         assertThat(code.findings())
                 .extracting(finding -> finding.line() + " " + finding.what().replaceFirst(" \\(.*", ""))
@@ -152,12 +159,13 @@ class KotlinProjectIT {
                         "20 uses randomness",
                         "21 uses randomness",
                         "22 reads the wall clock",
-                        "23 reads the wall clock");
+                        "23 reads the wall clock",
+                        "28 " + unordered,
+                        "29 " + unordered);
         assertThat(code.warnings())
                 .filteredOn(warning -> warning.contains("KON-1133"))
-                .singleElement()
-                .asString()
-                .contains("More.kt:25");
+                .map(warning -> warning.replaceAll(".*\\((More.kt:\\d+)\\).*", "$1"))
+                .containsExactly("More.kt:25", "More.kt:27");
     }
 
     @ParameterizedTest

@@ -264,6 +264,6 @@ final class CallWalk {
         found.putIfAbsent(
                 List.of(own.method().key(), inLibrary ? own.line() + " " + reach : call),
                 new OutsideCall(
-                        rule, reach, call, own.file(), own.line(), from.path(), inLibrary, from.inTransaction()));
+                        rule, reach, call, own.file(), own.sourceLine(), from.path(), inLibrary, from.inTransaction()));
     }
 }

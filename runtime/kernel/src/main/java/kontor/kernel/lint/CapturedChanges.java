@@ -1,8 +1,11 @@
 package kontor.kernel.lint;
 
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +28,7 @@ final class CapturedChanges {
     private static final Pattern CHANGE = Pattern.compile(
             "(add|put|remove|set|compute|replace|offer|poll|delete|append|getAnd|compareAnd|increment|decrement)\\w*|\\w+AndGet"
                     + "|clear|retainAll|merge|sort|push|pop|insert|reverse|shuffle|swap|fill|accumulate|lazySet");
+    private static final Pattern SETTER = Pattern.compile("set\\p{Lu}.*");
     private static final Pattern PART =
             Pattern.compile("get|getFirst|getLast|getOrDefault|values|keySet|entrySet|iterator|subList|reversed");
 
@@ -80,6 +84,20 @@ final class CapturedChanges {
                 && CHANGE.matcher(call.name()).matches();
     }
 
+    // Kotlin assigns properties with setters. Other methods may change their receiver harmlessly, as when they fill a
+    // cache.
+    private boolean isOwnSetter(MethodKey call) {
+        var method = methods.get(call);
+        return method != null
+                && SETTER.matcher(call.name()).matches()
+                && call.descriptor().endsWith(")V")
+                && !method.model().flags().has(AccessFlag.STATIC)
+                && method.model().code().stream()
+                        .flatMap(CodeModel::elementStream)
+                        .anyMatch(element ->
+                                element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD);
+    }
+
     private final class Walk implements Operands.Interpreter {
         private final Method method;
         private final Map<Integer, Change> changes;
@@ -92,7 +110,8 @@ final class CapturedChanges {
         }
 
         private Change change(String operation, int line) {
-            return new Change(operation, new Frame(method, line, null, false, 0).file(), line);
+            var place = new Frame(method, line, null, false, 0);
+            return new Change(operation, place.file(), place.sourceLine());
         }
 
         private void note(Object value, Change change) {
@@ -102,7 +121,7 @@ final class CapturedChanges {
         }
 
         private Map<Integer, Change> changesOf(MethodKey callee, int line) {
-            return changesFirstArgument(callee)
+            return changesFirstArgument(callee) || isOwnSetter(callee)
                     ? Map.of(0, change(Reach.written(callee.owner(), callee.name()), line))
                     : Map.copyOf(changedArguments(callee));
         }

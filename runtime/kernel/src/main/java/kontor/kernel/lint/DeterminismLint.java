@@ -113,7 +113,12 @@ public final class DeterminismLint {
                 .map(SourceFileAttribute::sourceFile)
                 .map(Object::toString)
                 .orElse("?");
-        findings.add(
-                new Finding(method.key().owner().replace('/', '.'), method.key().name(), file, line, what, instead));
+        findings.add(new Finding(
+                method.key().owner().replace('/', '.'),
+                method.key().name(),
+                file,
+                InlinedLines.inSource(method.owner(), line),
+                what,
+                instead));
     }
 }

@@ -40,6 +40,11 @@ record Frame(Method method, int line, @Nullable Frame caller, boolean inBody, in
                 .orElse(method.key().owner());
     }
 
+    /** Returns the line in {@link #file}, which differs from {@link #line} in inlined code. */
+    int sourceLine() {
+        return InlinedLines.inSource(method.owner(), line);
+    }
+
     /** Returns the frames as texts, the outermost first. */
     List<String> path() {
         var path = new ArrayList<String>();
@@ -54,7 +59,7 @@ record Frame(Method method, int line, @Nullable Frame caller, boolean inBody, in
 
     private String text() {
         var name = method.key().name();
-        var place = file() + ":" + line;
+        var place = file() + ":" + sourceLine();
         var written = Reach.written(method.key().owner(), name);
         if (libraryDepth > 0) {
             return written;

@@ -21,6 +21,7 @@ import java.util.Set;
 final class UnorderedScan {
     private static final Set<String> HASHED = Set.of("java/util/HashMap", "java/util/HashSet");
     private static final Set<String> FACTORIES = Set.of("of", "ofEntries", "copyOf");
+    private static final Set<String> KOTLIN_FACTORIES = Set.of("hashSetOf", "hashMapOf", "toHashSet");
     private static final Set<String> VIEWS = Set.of("keySet", "values", "entrySet");
     private static final Set<String> ITERATIONS = Set.of("iterator", "forEach", "stream", "toArray", "spliterator");
 
@@ -78,6 +79,8 @@ final class UnorderedScan {
         return switch (owner) {
             case "java/util/Set", "java/util/Map" -> call.opcode() == Opcode.INVOKESTATIC && FACTORIES.contains(name);
             case "java/util/HashMap", "java/util/HashSet" -> name.equals("<init>") || VIEWS.contains(name);
+            case "kotlin/collections/SetsKt", "kotlin/collections/MapsKt", "kotlin/collections/CollectionsKt" ->
+                KOTLIN_FACTORIES.contains(name);
             default -> false;
         };
     }

@@ -20,7 +20,7 @@ class CapturedChangesTest {
                         + lines.get(i) + "; });")
                 .collect(Collectors.joining("\n"));
         var warnings = Compiled.shop(
-                        "static final String D = \"0 0 * * *\"; static class Box { int n; } static class Yard implements Business {\n"
+                        "static final String D = \"0 0 * * *\"; static class Box { int n; void setN(int to) { n = to; } } static class Yard implements Business {\n"
                                 + "static void fill(List<String> into) { into.add(\"\"); } static void mine(Runnable body) { step(\"s\", _ -> body.run()); }\n"
                                 + rules + "}")
                 .ineffectiveStatements();
@@ -45,6 +45,7 @@ class CapturedChangesTest {
                 step("s", _ -> { sums[0] += 2; })
                 step("s", _ -> { sums[0] = 2; })
                 step("s", _ -> { box.n++; })
+                step("s", _ -> box.setN(1))
                 api.sql("books").transaction("s", _ -> list.add(""))
                 mine(() -> list.add(""))
                 var text = new StringBuilder(); step("s", _ -> text.append(1))
@@ -59,6 +60,7 @@ class CapturedChangesTest {
         assertThat(warned("""
                 list.add(""); step("s", _ -> System.out.println(list.get(0) + map.size() + sums[0] + box.n))
                 two.forEach(list::add); fill(list)
+                box.setN(1); step("s", _ -> new Box().setN(box.n))
                 step("s", _ -> { var own = new ArrayList<>(list); own.addAll(list); fill(own); two.forEach(own::add); })
                 list.addAll(all(two, String.class, one -> one + list.size()))
                 all(two, atOnce(2), one -> { var own = new ArrayList<String>(); own.add(one); })
