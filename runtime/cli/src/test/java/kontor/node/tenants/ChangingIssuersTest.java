@@ -74,6 +74,31 @@ class ChangingIssuersTest {
     }
 
     @Test
+    void anEmployeeWhoSignsInWithTheSubOfACustomerSeesNoneOfTheirRows() throws IOException {
+        try (var shop = new IdentityProvider();
+                var office = new IdentityProvider()) {
+            var settings = issuer(shop, "") + """
+                    kontor.http.oidc { issuer = "%s", client-id = %s }
+                    kontor.http.roles { agent { policy = true, groups = [agents] }, host { policy = true, groups = [hosts] } }
+                    """.formatted(office.url(), IdentityProvider.CLIENT);
+            var secret = Map.of("KONTOR_OIDC_CLIENT_SECRET", IdentityProvider.SECRET);
+            try (var site = new Ticketing(folder, SOURCES, settings, secret)) {
+                site.create("Booking", "{'id':'bought','buyer':'42','organiser':'jazz','show':'s','seats':1}");
+                site.create("Booking", "{'id':'hosted','buyer':'7','organiser':'42','show':'s','seats':1}");
+
+                office.user("42", Map.of("groups", List.of("agents")));
+                var ofAgent = site.signIn(office, "42").get("/db/Booking");
+                office.user("42", Map.of("groups", List.of("hosts")));
+                var ofHost = site.signIn(office, "42").get("/db/Booking");
+
+                assertThat(ofAgent.status()).isEqualTo(200);
+                assertThat(ofAgent.each("id")).isEmpty();
+                assertThat(ofHost.each("id")).containsExactly("hosted");
+            }
+        }
+    }
+
+    @Test
     void aLaterIssuerGetsNoPrefixWithWhichTheSubOfAnEarlierCustomerMayBegin() throws IOException {
         try (var first = new IdentityProvider();
                 var later = new IdentityProvider()) {

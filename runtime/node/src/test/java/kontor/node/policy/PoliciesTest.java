@@ -575,14 +575,7 @@ class PoliciesTest {
         provider.user("kim", Map.of("groups", List.of("office"), "org", jazz, "shoe", "44"));
         var show = site.show(jazz, false);
 
-        var start = site.anyone().post("/auth/start", "{'redirect':'http://localhost/'}");
-        var code = provider.login("kim", URI.create(start.at("/url")).getRawQuery());
-        var kim = root.with(site.anyone()
-                .post(
-                        "/auth/finish",
-                        "{'code':'%s','verifier':'%s','redirect':'http://localhost/'}"
-                                .formatted(code, start.at("/verifier")))
-                .at("/key"));
+        var kim = site.signIn(provider, "kim");
 
         assertThat(kim.get("/auth/me").json().path("claims").fieldNames())
                 .toIterable()

@@ -3,6 +3,7 @@ package kontor.node.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import kontor.node.TestNode;
 import kontor.node.access.Caller;
+import kontor.node.access.IdentityProvider;
 import kontor.node.change.Sources;
 
 /** A node of a platform for many organisers, whose staff and buyers see only their own rows. */
@@ -131,6 +133,17 @@ public final class Ticketing implements AutoCloseable {
 
     public Caller root() {
         return new Caller(node.url(), ROOT);
+    }
+
+    /** Returns a user of a provider, who has signed in with OpenID Connect. */
+    public Caller signIn(IdentityProvider provider, String user) {
+        var start = anyone().post("/auth/start", "{'redirect':'http://localhost/'}");
+        var code = provider.login(user, URI.create(start.at("/url")).getRawQuery());
+        var answer = anyone().post(
+                        "/auth/finish",
+                        "{'code':'%s','verifier':'%s','redirect':'http://localhost/'}"
+                                .formatted(code, start.at("/verifier")));
+        return root().with(answer.at("/key"));
     }
 
     public Caller anyone() {
