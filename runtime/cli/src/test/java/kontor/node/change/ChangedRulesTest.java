@@ -15,6 +15,8 @@ import kontor.sdk.builtin.Email.Mail;
 import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules are edited in a running node. */
 @Tag("slow")
@@ -58,13 +60,34 @@ class ChangedRulesTest extends OnStage {
         awaitMails("Hello", "Old");
     }
 
-    @Test
-    void aRunStaysIfTheNewTypeOfAResultWouldChangeItsRecordedValue() throws Exception {
-        var first = begin(Choir.then("")
+    private Sources tune(String call) throws Exception {
+        return begin(Choir.then("")
                 .edit(
                         "mail(\"Hello\");",
-                        "step(\"tune\", Pitch[].class, key -> new Pitch[] {new Pitch(2, 5), new Pitch(1.9, null)});")
+                        call + ", Pitch[].class, key -> new Pitch[] {new Pitch(2, 5), new Pitch(1.9, null)});")
                 .type("choir.Pitch", "record Pitch(double hertz, @Nullable Integer cents) {}"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step(\"tune\"", "all(List.of(1)"})
+    void aRunStaysIfAComponentOfAResultLooksRenamedUntilSomeoneInsists(String call) throws Exception {
+        var first = tune(call);
+
+        var declared = stage.deploy(first.edit("@Nullable Integer cents", "@Was(\"cents\") @Nullable Integer offset"));
+        var renamed = stage.deploy(first.edit("Integer cents", "Integer detune"));
+
+        assertThat(declared.lines()).anyMatch(line -> line.contains("1 move"));
+        assertThat(renamed.lines())
+                .anyMatch(line -> line.contains("1 stay") && line.contains("/cents, which the new code has replaced"));
+        assertThat(kontor("retry", run, "--newest", "--url", operator.url()).out())
+                .contains("is now sleeping");
+        assertThat(operator.finish(run).get("release").asText()).isEqualTo(renamed.release());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step(\"tune\"", "all(List.of(1)"})
+    void aRunStaysIfTheNewTypeOfAResultWouldChangeItsRecordedValue(String call) throws Exception {
+        var first = tune(call);
 
         var cut = stage.deploy(first.edit("double hertz", "int hertz").edit("1.9", "1"));
         var zeroed = stage.deploy(first.edit("@Nullable Integer", "int").edit(", null)", ", 0)"));

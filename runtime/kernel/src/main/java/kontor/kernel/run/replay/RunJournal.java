@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.StackTraces;
@@ -407,12 +408,14 @@ public final class RunJournal {
         }
     }
 
-    /** Checks, for code on trial, that it reads a recorded result without loss. The supplier names a changed value, or returns null. */
-    public void requireUnchanged(Supplier<@Nullable String> changed) {
-        var path = trial != null && hasOwnCode ? changed.get() : null;
-        if (path != null) {
-            differs("the answer to step " + (next - 1) + " has a value that its new type would change"
-                    + (path.isEmpty() ? "" : ", at " + path));
+    /**
+     * Checks, for code on trial, that it reads a recorded result without loss. The function is told whether the move is forced, and
+     * describes a changed value, or returns null.
+     */
+    public void requireUnchanged(Function<Boolean, @Nullable String> changed) {
+        var value = trial != null && hasOwnCode ? changed.apply(next <= forced) : null;
+        if (value != null) {
+            differs("the answer to step " + (next - 1) + " has " + value);
         }
     }
 

@@ -67,7 +67,10 @@ public final class BranchSteps {
             return null;
         }
         var value = result.path(Branches.VALUE);
-        return Json.as(form.hasChanged() ? BranchValues.translated(value, type, journal) : value, type);
+        var translated = form.hasChanged() ? BranchValues.translated(value, type, journal) : value;
+        var read = Json.as(translated, type);
+        ResultChanges.requireNone(journal, translated, read);
+        return read;
     }
 
     /** The form of the results that the branches were started for, and that of the running code's class. */

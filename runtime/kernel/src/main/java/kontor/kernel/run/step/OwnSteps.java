@@ -113,7 +113,7 @@ public final class OwnSteps {
         journal.requireComplete(() -> shape.lacking(translated));
         try {
             var result = Json.as(translated, type);
-            journal.requireUnchanged(() -> ResultShape.changed(translated, Json.of(result)));
+            ResultChanges.requireNone(journal, translated, result);
             return result;
         } catch (KontorException e) {
             throw end(new End.Threw(

@@ -1,10 +1,6 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
@@ -46,42 +42,6 @@ public final class ResultShape {
     @Nullable
     String lacking(JsonNode value) {
         return lacking(shape, value).findFirst().orElse(null);
-    }
-
-    /** Returns the path of a recorded fraction that other code reads as an integer, or of a null that it reads as 0 or false; null if there is none. */
-    static @Nullable String changed(JsonNode recorded, JsonNode read) {
-        var before = byPath(recorded);
-        var after = byPath(read);
-        return before.keySet().stream()
-                .filter(path -> isLost(before.getOrDefault(path, List.of()), after.getOrDefault(path, List.of())))
-                .findFirst()
-                .orElse(null);
-    }
-
-    // The elements of a list share a path, because a set may come back in another order.
-    private static Map<String, List<JsonNode>> byPath(JsonNode value) {
-        var values = new TreeMap<String, List<JsonNode>>();
-        collect("", value, values);
-        return values;
-    }
-
-    private static void collect(String path, JsonNode value, Map<String, List<JsonNode>> values) {
-        if (value.isObject()) {
-            value.properties().forEach(member -> collect(path + "/" + member.getKey(), member.getValue(), values));
-        } else if (value.isArray()) {
-            value.forEach(element -> collect(path, element, values));
-        } else {
-            values.computeIfAbsent(path, _ -> new ArrayList<>()).add(value);
-        }
-    }
-
-    private static boolean isLost(List<JsonNode> before, List<JsonNode> after) {
-        boolean isCut =
-                before.stream().anyMatch(value -> value.isFloatingPointNumber() && !value.canConvertToExactIntegral())
-                        && after.stream().allMatch(value -> value.isIntegralNumber() || value.isNull());
-        boolean isZeroed = before.stream().anyMatch(JsonNode::isNull)
-                && after.stream().allMatch(value -> value.isNumber() || value.isBoolean());
-        return !after.isEmpty() && (isCut || isZeroed);
     }
 
     // A component that was recorded as null is not lacking: the body has returned it so.
