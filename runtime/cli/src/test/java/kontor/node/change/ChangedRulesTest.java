@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import kontor.kernel.release.ChangeReport;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Email.Mail;
@@ -58,6 +59,52 @@ class ChangedRulesTest extends OnStage {
         assertThat(operator.finish(run).get("stays").asText())
                 .isEqualTo("step 1 was sleep, now the code ends before it");
         awaitMails("Hello", "Old");
+    }
+
+    @Test
+    void aRunMovesOnlyToATypeThatKeepsEveryRecordedValue() throws Exception {
+        var body = "return new Take(1500, 200, 1234567.891, 0.1f, Double.NaN, \"007\", List.of(1, 1), new byte[] {1});";
+        var first = begin(Choir.then("")
+                .edit("mail(\"Hello\");", "step(\"tune\", Take.class, key -> Take.first());")
+                .type("choir.Take", """
+                        record Take(long millis, int level, double gain, float pan, double peak, String code, List<Integer> bars, byte[] wave) {
+                            static Take first() { %s }
+                        }""".formatted(body)));
+        var later = first.edit(body, "return null;");
+
+        Map.of(
+                        "long millis", "java.time.Duration millis",
+                        "int level", "byte level",
+                        "double gain", "float gain",
+                        "String code", "int code",
+                        "List<Integer> bars", "java.util.Set<Integer> bars")
+                .forEach((old, by) -> assertThat(
+                                stage.deploy(later.edit(old, by)).lines())
+                        .as(by)
+                        .anyMatch(line -> line.contains("1 stay") && line.contains("at /" + old.split(" ", -1)[1])));
+        assertThat(stage.deploy(later.edit("int level", "java.time.DayOfWeek level"))
+                        .lines())
+                .anyMatch(line -> line.contains("cannot be read as the new Take"));
+        assertThat(stage.deploy(later.edit("int level", "BigDecimal level").edit("float pan", "double pan"))
+                        .lines())
+                .anyMatch(line -> line.contains("1 move"));
+    }
+
+    @Test
+    void aRunMovesWithResultsOfAnyKindThatItsCodeReadsAsBefore() throws Exception {
+        var first =
+                begin(Choir.then("mail(\"Old\");").edit("mail(\"Hello\");", """
+                        all(List.of(1, 2), atOnce(2), one -> {});
+                        all(List.of(1), String.class, one -> null);
+                        first(List.of(1), Long.class, one -> 1L);
+                        step("none", String.class, key -> null);
+                        step("score", Score.class, key -> new Score(
+                                java.time.Instant.now(), new BigDecimal("1E+3"), java.util.Set.of("a", "b", "c"),
+                                java.util.Map.of(1, List.of()), "hidden", java.util.UUID.randomUUID(), Singer.Voice.BASS));""").type("choir.Score", """
+                        record Score(java.time.Instant at, BigDecimal fee, java.util.Set<String> keys,
+                                java.util.Map<Integer, List<String>> parts, @Secret @Nullable String pin, java.util.UUID id, Singer.Voice voice) {}"""));
+
+        assertThat(stage.deploy(first.edit("Old", "New")).lines()).anyMatch(line -> line.contains("1 move"));
     }
 
     private Sources tune(String call) throws Exception {

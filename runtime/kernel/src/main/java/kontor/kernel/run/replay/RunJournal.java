@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.StackTraces;
@@ -409,11 +408,11 @@ public final class RunJournal {
     }
 
     /**
-     * Checks, for code on trial, that it reads a recorded result without loss. The function is told whether the move is forced, and
-     * describes a changed value, or returns null.
+     * Checks, for code on trial, that it reads a recorded result without loss, unless the move is forced. The supplier describes a changed
+     * value, or returns null.
      */
-    public void requireUnchanged(Function<Boolean, @Nullable String> changed) {
-        var value = trial != null && hasOwnCode ? changed.apply(next <= forced) : null;
+    public void requireUnchanged(Supplier<@Nullable String> changed) {
+        var value = trial != null && hasOwnCode && next > forced ? changed.get() : null;
         if (value != null) {
             differs("the answer to step " + (next - 1) + " has " + value);
         }

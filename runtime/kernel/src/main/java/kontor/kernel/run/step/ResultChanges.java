@@ -1,14 +1,18 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.replay.RunJournal;
+import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the values of a recorded result that another release's class would silently read as something else. */
@@ -21,15 +25,21 @@ final class ResultChanges {
         this.read = byPath(read);
     }
 
-    /** Keeps a run from moving to code on trial that has read the result of its last step with other values. */
-    static void requireNone(RunJournal journal, JsonNode recorded, @Nullable Object read) {
-        journal.requireUnchanged(isForced -> {
-            var changes = new ResultChanges(recorded, Json.of(read));
-            // Only a person can tell a rename from the removal of one component and the addition of another.
-            return changes.converted()
-                    .or(() -> isForced ? Optional.empty() : changes.renamed())
-                    .orElse(null);
+    /** Reads the result of a run's last step. The run does not move to code on trial that cannot read it, or reads other values. */
+    static <T> @Nullable T read(JsonNode recorded, Class<T> type, RunJournal journal) {
+        T result;
+        try {
+            result = Json.as(recorded, type);
+        } catch (KontorException e) {
+            // The exception may quote personal data, and the reason for staying is not encrypted.
+            journal.requireUnchanged(() -> "a value that cannot be read as the new " + type.getSimpleName());
+            throw e;
+        }
+        journal.requireUnchanged(() -> {
+            var changes = new ResultChanges(recorded, Json.of(result));
+            return changes.converted().or(changes::renamed).orElse(null);
         });
+        return result;
     }
 
     // The elements of a list share a path, because a set may come back in another order.
@@ -53,21 +63,41 @@ final class ResultChanges {
 
     private Optional<String> converted() {
         return recorded.entrySet().stream()
-                .filter(entry -> isLost(entry.getValue(), read.getOrDefault(entry.getKey(), List.of())))
+                .filter(entry -> isLost(entry.getValue(), read.get(entry.getKey())))
                 .findFirst()
                 .map(entry -> "a value that its new type would change"
                         + (entry.getKey().isEmpty() ? "" : ", at " + pointer(entry.getKey())));
     }
 
-    private static boolean isLost(List<JsonNode> before, List<JsonNode> after) {
-        boolean isCut =
-                before.stream().anyMatch(value -> value.isFloatingPointNumber() && !value.canConvertToExactIntegral())
-                        && after.stream().allMatch(value -> value.isIntegralNumber() || value.isNull());
+    // Code may replace a null with a value of its choice, but a primitive has no choice.
+    private static boolean isLost(List<JsonNode> before, @Nullable List<JsonNode> after) {
+        if (after == null) {
+            return false;
+        }
         boolean isZeroed = before.stream().anyMatch(JsonNode::isNull)
+                && !after.isEmpty()
                 && after.stream().allMatch(value -> value.isNumber() || value.isBoolean());
-        return !after.isEmpty() && (isCut || isZeroed);
+        var left = counts(after);
+        boolean isChanged = counts(before).entrySet().stream()
+                .anyMatch(one -> left.getOrDefault(one.getKey(), 0L) < one.getValue());
+        return isChanged || isZeroed;
     }
 
+    private static Map<String, Long> counts(List<JsonNode> values) {
+        return values.stream()
+                .filter(value -> !value.isNull() && !value.isMissingNode())
+                .collect(Collectors.groupingBy(ResultChanges::canonical, Collectors.counting()));
+    }
+
+    // The members of an object are compared under their own paths.
+    private static String canonical(JsonNode value) {
+        if (value instanceof NumericNode number && !number.isNaN()) {
+            return new BigDecimal(number.asText()).stripTrailingZeros().toString();
+        }
+        return value.isObject() ? "{}" : Json.text(value);
+    }
+
+    // Only a person can tell a rename from the removal of one component and the addition of another.
     private Optional<String> renamed() {
         var added = without(read, recorded).toList();
         return without(recorded, read)
