@@ -36,6 +36,11 @@ public final class Logs {
                 && context.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(APPENDER)
                         instanceof ConsoleAppender<ILoggingEvent> lines) {
             lines.setEncoder(new StrikingEncoder(lines.getEncoder(), secrets));
+            // The JVM would print the exception of a library's thread past the log.
+            if (Thread.getDefaultUncaughtExceptionHandler() == null) {
+                Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> LoggerFactory.getLogger(Logs.class)
+                        .error("The thread {} has ended with an uncaught exception", thread.getName(), thrown));
+            }
         }
     }
 

@@ -131,6 +131,27 @@ class EagerResourcesTest {
     }
 
     @Test
+    @ResourceLock(Resources.SYSTEM_ERR)
+    void aSecretInTheUncaughtExceptionOfAResourcesThreadIsStruck() throws Exception {
+        secret = "tok_of_a_dying_thread";
+        var dying = Choir.then("")
+                .type("choir.Pool", """
+                        final class Pool {
+                            static String open(String token) throws InterruptedException {
+                                Thread.startVirtualThread(() -> { throw new IllegalStateException("lost " + token); }).join();
+                                return "";
+                            }
+                        }""")
+                .edit(
+                        "final Rule ",
+                        "final java.util.function.Supplier<String> pool = eagerResource(() -> Pool.open(secret(\"organ\")));\nfinal Rule ");
+
+        var log = Logged.logOf(() -> start(dying).close());
+
+        assertThat(log).contains("lost [secret organ]").doesNotContain(secret);
+    }
+
+    @Test
     void aPausedNodeOpensNothing() throws Exception {
         var first = start(Choir.then(""));
         first.close();
