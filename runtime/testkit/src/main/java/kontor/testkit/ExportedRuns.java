@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Translation;
@@ -18,6 +19,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.DryRun;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Rereading;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardRecord;
@@ -30,6 +32,9 @@ final class ExportedRuns {
     private final RehearsalProvisions provisions;
     private final List<OpenRun> runs = new ArrayList<>();
     private final List<StoryEvent.Given> rows = new ArrayList<>();
+    /** The runs from {@code export --run} that are retried after an error, as they were recorded. */
+    private final List<OpenRun> failed = new ArrayList<>();
+
     private @Nullable Instant time;
 
     ExportedRuns(Model model, RehearsalProvisions provisions) {
@@ -55,6 +60,9 @@ final class ExportedRuns {
                                 .join();
                 if (obstacle.isEmpty()) {
                     runs.add(open);
+                    if (isOfOneRun && whole.run().error() != null) {
+                        failed.add(whole);
+                    }
                 } else if (!staying.contains(rule)) {
                     misfits.merge(rule + ": " + obstacle.get(), 1, Integer::sum);
                 }
@@ -117,6 +125,32 @@ final class ExportedRuns {
 
     List<StoryEvent.Given> rows() {
         return rows;
+    }
+
+    /** Whether a retried run had failed in the step of this name. */
+    boolean hadFailedIn(String step) {
+        return failed.stream()
+                .anyMatch(open -> !open.steps().isEmpty()
+                        && open.steps().getLast().target().equals(step)
+                        && !(open.steps().getLast().outcome() instanceof Outcome.Done));
+    }
+
+    /** Describes the runs of a story that have not failed, and yet leave it open whether the failure of a retried run is fixed. */
+    List<String> inconclusive(List<RunRecord> all) {
+        var found = new ArrayList<String>();
+        for (var run : failed.isEmpty() ? List.<RunRecord>of() : all) {
+            if (run.state() == RunState.RETRYING && run.error() != null) {
+                found.add(run.error().code() + " " + run.error().detail() + " in " + run.rule()
+                        + ", which is still retrying");
+            } else if (run.row() != null
+                    && Json.of(run.result()).path("skipped").asBoolean()
+                    && failed.stream().anyMatch(open -> open.run().id().equals(run.id()))) {
+                found.add(
+                        run.rule() + " has skipped the row '" + run.row()
+                                + "', which is absent or no longer matches; export its noun too, or provide it with given(...)");
+            }
+        }
+        return found;
     }
 
     /** When the runs were exported; null where there are none. */

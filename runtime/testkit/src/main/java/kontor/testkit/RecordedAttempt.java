@@ -10,6 +10,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.BatchSteps;
+import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Precedent;
@@ -81,14 +82,18 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
         if (timeout == null || VirtualWorkers.isDebugged()) {
             return attempt.stop.join();
         }
-        return attempt.stop
+        var inTime = attempt.stop
                 .thenApply(Optional::of)
                 .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .join()
-                .orElseGet(() -> new Stop.Failed(new Refused(
-                        Code.TIMED_OUT.id(),
-                        "the rule was at work for longer than its timeout of " + timeout,
-                        StackTraces.ofThread(thread.getStackTrace()))));
+                .join();
+        if (inTime.isPresent()) {
+            return inTime.get();
+        }
+        VirtualWorkers.replaceCarrier();
+        return new Stop.Failed(new Refused(
+                Code.TIMED_OUT.id(),
+                "the rule was at work for longer than its timeout of " + timeout,
+                StackTraces.ofThread(thread.getStackTrace())));
     }
 
     private void stop(Stop at) {
@@ -148,7 +153,7 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
     @Override
     public OwnCode.Ending execute(OwnCode code) {
         hasExecuted = true;
-        var ending = OwnBodies.execute(code, code::execute);
+        var ending = OwnBodies.execute(code, BodyWatch.LIMIT, code::execute);
         if (ending instanceof OwnCode.Ending.Failed(var error, var detail, var trace)) {
             stop(new Stop.Failed(new Refused(error, detail, trace)));
         }

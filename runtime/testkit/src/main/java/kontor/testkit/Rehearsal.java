@@ -287,7 +287,8 @@ public final class Rehearsal {
     private Playthrough perform(CrashAt chance) {
         var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
         return provisions.during(provided -> {
-            var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors, provided), chance, from);
+            var given = provided.with(provisions.databases.requiredBy(exported::hadFailedIn));
+            var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors, given), chance, from);
             exported.writeTo(playthrough.store());
             playthrough.play(
                     Stream.concat(exported.rows().stream(), events.stream()).toList());
@@ -388,9 +389,13 @@ public final class Rehearsal {
         return none("sending of " + verb.name() + " that meets the condition", end().sent(verb), test);
     }
 
-    /** Asserts that no run failed permanently or was refused. */
+    /**
+     * Asserts that no run failed permanently or was refused. If the story {@linkplain #resuming retries a failed run}, no run may be waiting
+     * for another attempt either, and a retried row of an {@code each} must not have been skipped.
+     */
     public Rehearsal thenNothingFails() {
-        return none("run that fails", failures(), _ -> true);
+        var all = Stream.concat(failures().stream(), exported.inconclusive(end().runs()).stream());
+        return none("run that fails", all.toList(), _ -> true);
     }
 
     /** Passes the world at this point of the story to custom assertions. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.Databases;
 import kontor.kernel.run.SqlCall;
@@ -35,14 +36,14 @@ final class RehearsalDatabases implements Databases {
         });
     }
 
-    /** Returns these databases for a replay, in which a transaction without one must not count as executed. */
-    Databases required() {
+    /** Returns these databases for a run from production. A transaction whose name passes the test must not count as executed without one. */
+    Databases requiredBy(Predicate<String> steps) {
         return call -> {
-            if (!sources.containsKey(call.step().source())) {
+            if (steps.test(call.attempt().name())
+                    && !sources.containsKey(call.step().source())) {
                 throw new KontorException(
                         Code.NOT_CONFIGURED,
-                        "the replay has no database '" + call.step().source()
-                                + "'; give it one with withDatabase(...)");
+                        "the test has no database '" + call.step().source() + "'; give it one with withDatabase(...)");
             }
             return execute(call);
         };

@@ -16,6 +16,7 @@ import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
 import kontor.testkit.RecordedAttempt.Stop;
 import kontor.testkit.Replayed.Ending;
@@ -98,9 +99,18 @@ final class ReplayVerdict {
             return passed(Ending.REFUSED, null, "is refused as it was: " + error.detail());
         }
         var advice = Code.STEP_GAVE_UP.is(error.code())
-                ? "\nThis is the step's recorded failure. To execute its body, pass its name: replay(file, \"name\")"
+                ? "\nThis is the step's recorded failure. To execute its body, pass its name: replay(file, \""
+                        + nameOfGivenUp() + "\")"
                 : Code.NO_SUCH_FILE.is(error.code()) ? "\nAn export has the contents of at most 32 MiB of files." : "";
         throw failure("fails with " + error.code() + ": " + error.detail() + advice, error.stackTrace());
+    }
+
+    private String nameOfGivenUp() {
+        return open.steps().reversed().stream()
+                .filter(StepRecord::hasGivenUp)
+                .map(StepRecord::target)
+                .findFirst()
+                .orElse("name");
     }
 
     private Replayed returned(JsonNode value) {

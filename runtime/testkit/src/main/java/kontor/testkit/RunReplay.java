@@ -95,8 +95,8 @@ final class RunReplay {
         var keys = failureOfKeys(model, open);
         return keys != null
                 ? new Stop.Failed(keys)
-                : given.during(provided ->
-                        RecordedAttempt.of(model, open, provided.with(given.databases.required()), this::executes));
+                : given.during(provided -> RecordedAttempt.of(
+                        model, open, provided.with(given.databases.requiredBy(_ -> true)), this::executes));
     }
 
     private boolean executes(String name) {

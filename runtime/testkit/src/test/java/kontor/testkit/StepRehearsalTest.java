@@ -5,6 +5,7 @@ import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -21,7 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import kontor.kernel.Limits;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -293,6 +296,25 @@ class StepRehearsalTest {
                 .isEqualTo(
                         "KON-5201 step 'crm' was at work for longer than its timeout of PT0.02S, and may have had its effect");
         assertThat(KEYS).hasSize(3);
+    }
+
+    @Test
+    void aBodyThatIgnoresItsInterruptDoesNotTakeACarrierThreadFromLaterTests() {
+        var carriers = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        int before = carriers.getParallelism();
+        var hasEnded = new AtomicBoolean();
+        try {
+            playing(() -> step("crm", Duration.ofMillis(20), Retry.never(), key -> {
+                        while (!hasEnded.get()) {
+                            Thread.onSpinWait();
+                        }
+                    }))
+                    .thenFails("KON-2513");
+        } finally {
+            hasEnded.set(true);
+        }
+
+        assertThat(carriers.getParallelism()).isGreaterThan(before);
     }
 
     @Test

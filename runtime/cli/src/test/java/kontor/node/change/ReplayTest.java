@@ -102,7 +102,8 @@ class ReplayTest {
     @Test
     void theBodyOfAFailedStepIsExecutedOnlyIfItIsNamed() {
         for (var file : List.of(failed("stepped"), failed("insistent"))) {
-            assertThatThrownBy(() -> fixed().replay(file)).hasMessageContainingAll("replay(file, ", "Codes.java");
+            assertThatThrownBy(() -> fixed().replay(file))
+                    .hasMessageContainingAll("replay(file, \"read\")", "Codes.java");
             assertThatThrownBy(() -> faulty().replay(file, "read")).hasMessageContainingAll("KON-2512", "Codes.java");
             assertThat(fixed().replay(file, "read").ending()).isIn(Ending.CONTINUES, Ending.COMPLETED);
         }
@@ -237,6 +238,37 @@ class ReplayTest {
                 .hasMessageContaining("'dcie' was not executed");
         assertThatThrownBy(() -> faulty().answering("step", "nap", _ -> null).replay(late, "nap"))
                 .hasMessageContaining("has a stub");
+    }
+
+    @Test
+    void aResumedRunDoesNotPassWhileItIsRetryingOrHasSkippedItsFault() {
+        till.write("POST", "/db/Sale", "{'id':'skipped','amount':1}");
+        var parent = Till.fail(till, "rows", "skipped");
+        var row = till.get("/runs?subject=skipped&rule=Till.rows")
+                .get("items")
+                .valueStream()
+                .filter(run -> run.path("parent").asText().equals(parent))
+                .map(run -> export(till, run.get("id").asText()))
+                .findFirst()
+                .orElseThrow();
+        var patient = Till.SOURCES.edit("Retry.times(1)", "Retry.times(50)").rehearse(folder);
+        var posted = failed("posted");
+
+        assertThatThrownBy(() -> patient.resuming(failed("stepped")).thenNothingFails())
+                .hasMessageContainingAll("KON-2512", "still retrying");
+        assertThatThrownBy(() -> faulty().resuming(row).thenNothingFails())
+                .hasMessageContaining("has skipped the row 'skipped'");
+        assertThatThrownBy(() -> faulty().resuming(posted).thenNothingFails()).hasMessageContaining("withDatabase");
+        fixed().withDatabase("books", "jdbc:sqlite::memory:").resuming(posted).thenNothingFails();
+        faulty().answering("sql", "books.post", _ -> null).resuming(posted).thenNothingFails();
+    }
+
+    @Test
+    void theTimeoutOfARuleEndsAStepThatBlocksInARehearsal() {
+        var blocking = Till.SOURCES.edit(
+                "while (!sale.id().isEmpty()) {}", "step(\"nap\", key -> Thread.sleep(Long.MAX_VALUE));");
+
+        blocking.rehearse(folder).resuming(failed("spins")).thenFails("KON-5201 step 'nap'");
     }
 
     @Test

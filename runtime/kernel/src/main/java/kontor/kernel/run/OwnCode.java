@@ -224,9 +224,15 @@ public final class OwnCode extends InsideStep {
 
     /** Returns the ending of an attempt that the host has interrupted at its timeout. */
     public Ending timedOut() {
+        return timedOutAfter(timeout);
+    }
+
+    /** Like {@link #timedOut}, for a limit that the host has set. */
+    @ApiStatus.Internal
+    public Ending timedOutAfter(@Nullable Duration limit) {
         return new Ending.Failed(
                 Code.TIMED_OUT.id(),
-                title() + " was at work for longer than its timeout of " + timeout + ", and may have had its effect");
+                title() + " was at work for longer than its timeout of " + limit + ", and may have had its effect");
     }
 
     /** Returns the JSON that is recorded for a body's result. Refused for good if it is too large, holds a secret, or cannot be read back. */

@@ -7,7 +7,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import kontor.kernel.run.BodyWatch;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
 import org.jetbrains.annotations.ApiStatus;
@@ -20,18 +19,24 @@ public final class OwnBodies {
 
     private OwnBodies() {}
 
-    public static Ending execute(OwnCode code, Supplier<Ending> body) {
+    /** The limit of the rule applies to a step that has no timeout of its own. */
+    public static Ending execute(OwnCode code, Duration ofRule, Supplier<Ending> body) {
         var ending = new FutureTask<>(body::get);
         var thread = Thread.ofVirtual().name(code.title()).start(ending);
         try {
             var limit = VirtualWorkers.isDebugged()
                     ? Duration.ofDays(1)
-                    : Objects.requireNonNullElse(code.timeout(), BodyWatch.LIMIT);
+                    : Objects.requireNonNullElse(code.timeout(), ofRule);
             try {
                 return ending.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 code.interrupt(thread::interrupt);
-                return thread.join(GRACE) && ending.get() instanceof Ending.Returned late ? late : code.timedOut();
+                if (!thread.join(GRACE)) {
+                    VirtualWorkers.replaceCarrier();
+                } else if (ending.get() instanceof Ending.Returned late) {
+                    return late;
+                }
+                return code.timedOutAfter(limit);
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException(code.title() + " died", e.getCause());

@@ -1,6 +1,5 @@
 package kontor.testkit.virtual;
 
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import jdk.management.VirtualThreadSchedulerMXBean;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.run.AttemptTimeout;
@@ -33,6 +31,10 @@ final class RunThread {
     final String run;
     final long token;
     final Outside outside;
+
+    /** How long the body, or that of a step, may execute in real time. */
+    final Duration limit;
+
     final Map<Integer, Outcome> replies = new HashMap<>();
     boolean cancelled;
     boolean stopping;
@@ -50,7 +52,6 @@ final class RunThread {
 
     private final Semaphore go = new Semaphore(0);
     private final Semaphore back = new Semaphore(0);
-    private final Duration limit;
     private @Nullable Thread thread;
     private @Nullable Request ask;
     private @Nullable Object answer;
@@ -134,9 +135,7 @@ final class RunThread {
             while (!back.tryAcquire(BodyWatch.LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
                 var end = watch.after(body.getStackTrace(), body.getState() == Thread.State.RUNNABLE);
                 if (end != null && !VirtualWorkers.isDebugged()) {
-                    // A loop keeps its carrier.
-                    var carriers = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-                    carriers.setParallelism(carriers.getParallelism() + 1);
+                    VirtualWorkers.replaceCarrier();
                     return end;
                 }
             }

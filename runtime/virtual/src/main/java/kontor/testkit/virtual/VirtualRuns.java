@@ -300,7 +300,7 @@ final class VirtualRuns {
                 new Witness.Call(code.kind().word(), code.name(), Json.object().put("key", code.key()), code.key());
         var name = call.connector() + "." + call.operation();
         context.point(Point.Kind.BEFORE_CALL, shard.number, name);
-        var ending = OwnBodies.execute(code, () -> thread.outside.execute(call, code));
+        var ending = OwnBodies.execute(code, thread.limit, () -> thread.outside.execute(call, code));
         context.witness.called(
                 call, ending instanceof OwnCode.Ending.Returned(var value) ? value : null, context.now());
         context.point(Point.Kind.AFTER_CALL, shard.number, name);

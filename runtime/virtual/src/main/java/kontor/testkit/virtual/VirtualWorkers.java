@@ -6,6 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import kontor.kernel.guard.Workers;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,12 @@ public final class VirtualWorkers implements Workers {
         var deciding = holder == null ? own : holder;
         return new Sign(
                 deciding.getThreadState() == Thread.State.RUNNABLE, threads.getThreadCpuTime(deciding.getThreadId()));
+    }
+
+    /** Makes up for a virtual thread that has been given up. If it is in a loop, it keeps its carrier thread for ever. */
+    public static synchronized void replaceCarrier() {
+        var carriers = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+        carriers.setParallelism(carriers.getParallelism() + 1);
     }
 
     /** Whether a debugger can attach to this process. Code at a breakpoint must not be given up. */
