@@ -39,7 +39,7 @@ public final class Logs {
             // The JVM would print the exception of a library's thread past the log.
             if (Thread.getDefaultUncaughtExceptionHandler() == null) {
                 Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> LoggerFactory.getLogger(Logs.class)
-                        .error("The thread {} has ended with an uncaught exception", thread.getName(), thrown));
+                        .error("{} has ended with an uncaught exception", thread, thrown));
             }
         }
     }

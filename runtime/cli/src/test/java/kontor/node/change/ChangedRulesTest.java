@@ -107,6 +107,26 @@ class ChangedRulesTest extends OnStage {
         assertThat(stage.deploy(first.edit("Old", "New")).lines()).anyMatch(line -> line.contains("1 move"));
     }
 
+    @Test
+    void aComputedPropertyMayChangeAndTheKeysOfAMapAreNotShown() throws Exception {
+        var first = begin(Choir.then("")
+                .edit("mail(\"Hello\");", "step(\"dues\", Dues.class, key -> Dues.of(\"ada@example.com\"));")
+                .type("choir.Dues", """
+                        public class Dues {
+                            public java.util.Map<String, Double> owed;
+                            public int getLate() { return owed.size() * 2; }
+                            static Dues of(String who) { var dues = new Dues(); dues.owed = java.util.Map.of(who, 1.5); return dues; }
+                        }"""));
+
+        var computed = stage.deploy(first.edit("* 2", "* 3"));
+        var renamed = stage.deploy(first.edit("getLate", "getOverdue"));
+        var cut = stage.deploy(first.edit("Double>", "Integer>").edit("1.5", "1"));
+
+        assertThat(computed.lines()).anyMatch(line -> line.contains("1 move"));
+        assertThat(renamed.lines()).anyMatch(line -> line.contains("1 move"));
+        assertThat(cut.lines()).anyMatch(line -> line.contains("1 stay") && line.endsWith("at /owed/*"));
+    }
+
     private Sources tune(String call) throws Exception {
         return begin(Choir.then("")
                 .edit(
@@ -121,9 +141,11 @@ class ChangedRulesTest extends OnStage {
         var first = tune(call);
 
         var declared = stage.deploy(first.edit("@Nullable Integer cents", "@Was(\"cents\") @Nullable Integer offset"));
+        var defaulted = stage.deploy(first.edit("double hertz", "@Default(\"440\") double pitch"));
         var renamed = stage.deploy(first.edit("Integer cents", "Integer detune"));
 
         assertThat(declared.lines()).anyMatch(line -> line.contains("1 move"));
+        assertThat(defaulted.lines()).anyMatch(line -> line.contains("1 stay") && line.contains("/hertz"));
         assertThat(renamed.lines())
                 .anyMatch(line -> line.contains("1 stay") && line.contains("/cents, which the new code has replaced"));
         assertThat(kontor("retry", run, "--newest", "--url", operator.url()).out())

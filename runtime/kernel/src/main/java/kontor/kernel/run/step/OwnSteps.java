@@ -112,7 +112,7 @@ public final class OwnSteps {
         var translated = shape.translated(value);
         journal.requireComplete(() -> shape.lacking(translated));
         try {
-            return ResultChanges.read(translated, type, journal);
+            return ResultChanges.read(value, translated, type, journal);
         } catch (KontorException e) {
             throw end(new End.Threw(
                     Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + Excerpts.detail(e)));

@@ -17,27 +17,33 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the values of a recorded result that another release's class would silently read as something else. */
 final class ResultChanges {
+    private final ResultPaths paths;
     private final Map<List<String>, List<JsonNode>> recorded;
     private final Map<List<String>, List<JsonNode>> read;
 
-    private ResultChanges(JsonNode recorded, JsonNode read) {
+    private ResultChanges(Class<?> type, JsonNode recorded, JsonNode read) {
+        this.paths = new ResultPaths(type);
         this.recorded = byPath(recorded);
         this.read = byPath(read);
     }
 
-    /** Reads the result of a run's last step. The run does not move to code on trial that cannot read it, or reads other values. */
-    static <T> @Nullable T read(JsonNode recorded, Class<T> type, RunJournal journal) {
+    /**
+     * Reads the result of a run's last step. The run does not move to code on trial that cannot read it, or reads other values.
+     *
+     * @param translated the result in the names of the class, and with its defaults
+     */
+    static <T> @Nullable T read(JsonNode original, JsonNode translated, Class<T> type, RunJournal journal) {
         T result;
         try {
-            result = Json.as(recorded, type);
+            result = Json.as(translated, type);
         } catch (KontorException e) {
             // The exception may quote personal data, and the reason for staying is not encrypted.
             journal.requireUnchanged(() -> "a value that cannot be read as the new " + type.getSimpleName());
             throw e;
         }
         journal.requireUnchanged(() -> {
-            var changes = new ResultChanges(recorded, Json.of(result));
-            return changes.converted().or(changes::renamed).orElse(null);
+            var changes = new ResultChanges(type, translated, Json.of(result));
+            return changes.converted().or(() -> changes.renamed(original)).orElse(null);
         });
         return result;
     }
@@ -64,9 +70,9 @@ final class ResultChanges {
     private Optional<String> converted() {
         return recorded.entrySet().stream()
                 .filter(entry -> isLost(entry.getValue(), read.get(entry.getKey())))
+                .flatMap(entry -> shown(entry.getKey()))
                 .findFirst()
-                .map(entry -> "a value that its new type would change"
-                        + (entry.getKey().isEmpty() ? "" : ", at " + pointer(entry.getKey())));
+                .map(path -> "a value that its new type would change" + (path.isEmpty() ? "" : ", at " + path));
     }
 
     // Code may replace a null with a value of its choice, but a primitive has no choice.
@@ -98,14 +104,16 @@ final class ResultChanges {
     }
 
     // Only a person can tell a rename from the removal of one component and the addition of another.
-    private Optional<String> renamed() {
-        var added = without(read, recorded).toList();
+    private Optional<String> renamed(JsonNode original) {
+        var added = without(read, byPath(original)).collect(Collectors.groupingBy(ResultChanges::parent));
         return without(recorded, read)
-                .flatMap(gone -> added.stream()
-                        .filter(other -> parent(other).equals(parent(gone)))
-                        .map(other -> pointer(gone) + ", which the new code has replaced with " + pointer(other)
-                                + ": if it was renamed, say @Was or keep the old name; otherwise retry --newest"))
-                .findFirst();
+                .flatMap(gone -> added.getOrDefault(parent(gone), List.of()).stream()
+                        .flatMap(this::shown)
+                        .flatMap(other ->
+                                shown(gone).map(old -> old + ", which the new code has replaced with " + other)))
+                .findFirst()
+                .map(change -> change
+                        + ": if it was renamed, say @Was (in Java) or keep the old name; otherwise retry --newest");
     }
 
     private static Stream<List<String>> without(Map<List<String>, ?> all, Map<List<String>, ?> others) {
@@ -116,7 +124,7 @@ final class ResultChanges {
         return path.subList(0, path.size() - 1);
     }
 
-    private static String pointer(List<String> path) {
-        return "/" + String.join("/", path);
+    private Stream<String> shown(List<String> path) {
+        return paths.shown(path).stream();
     }
 }
