@@ -29,7 +29,7 @@ x-node: &node
 x-environment: &environment
   KONTOR_ENV: ${KONTOR_ENV:-development}
   KONTOR_HTTP_KEYS: ${KONTOR_HTTP_KEYS:?set it to name=key, with a key of 16 characters or more}
-  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.3.0}
+  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.4.0}
   KONTOR_STORE: postgres
   KONTOR_POSTGRES_URL: postgres://kontor@postgres:5432/kontor
   KONTOR_POSTGRES_PASSWORD: &password ${KONTOR_POSTGRES_PASSWORD:?set it to a new password for the database}

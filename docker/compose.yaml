@@ -28,7 +28,7 @@ x-node: &node
 x-environment: &environment
   KONTOR_ENV: ${KONTOR_ENV:-development}
   KONTOR_HTTP_KEYS: ${KONTOR_HTTP_KEYS:?set it to name=key, with a key of 16 characters or more}
-  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.3.0}
+  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.4.0}
   KONTOR_STORE: cassandra
   KONTOR_CASSANDRA_CONTACT_POINTS: cassandra:9042
   KONTOR_CASSANDRA_DATACENTER: datacenter1
