@@ -30,7 +30,7 @@ import kontor.store.spi.Diagnosis;
 public record Declarations(NodeConfig config, JournalStore store, Consumer<String> say) {
     private static final String CHECK = "ownership";
     private static final String DECLARE =
-            "run ./kontor use-as staging or ./kontor use-as production; see docs/backup.md#originals-and-copies";
+            "run ./kontor use-as staging or ./kontor use-as production; see docs/copies.md";
 
     /** Turns a stopped store into a paused staging system. Refused with KON-3743 or KON-3753. */
     public void useAsStaging() {

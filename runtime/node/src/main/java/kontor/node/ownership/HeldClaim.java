@@ -101,7 +101,7 @@ final class HeldClaim implements AutoCloseable {
         var standing = claim.look(identity.get());
         if (standing == Standing.FOREIGN && standing() == Standing.OWNED) {
             LOG.error(
-                    "{} another copy of this store has taken over {}. Stop one of the two; see docs/backup.md#originals-and-copies",
+                    "{} another copy of this store has taken over {}. Stop one of the two; see docs/copies.md",
                     Code.STORAGE_NOT_OWNED,
                     title());
         }

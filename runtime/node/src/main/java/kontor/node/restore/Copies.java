@@ -51,7 +51,7 @@ public final class Copies {
                         : now);
         warn.accept(Code.STORE_IS_COPY + " this store is a copy, because " + evidence
                 + ". It is paused, and cannot change the backup, files or keys of its original. Stop its nodes, then run"
-                + " ./kontor use-as staging or ./kontor use-as production; see docs/backup.md#originals-and-copies");
+                + " ./kontor use-as staging or ./kontor use-as production; see docs/copies.md");
     }
 
     /** Pauses the store, and begins a new timeline in it. */
