@@ -133,6 +133,11 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-seeds</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

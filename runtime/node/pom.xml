@@ -263,6 +263,11 @@
           <artifactId>kontor-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-seeds</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

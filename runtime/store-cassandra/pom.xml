@@ -43,6 +43,11 @@
           <artifactId>logback-classic</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-seeds</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

@@ -47,6 +47,11 @@
           <artifactId>logback-classic</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-seeds</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

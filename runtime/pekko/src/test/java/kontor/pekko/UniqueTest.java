@@ -18,6 +18,7 @@ import kontor.kernel.port.Store.Claim;
 import kontor.kernel.run.RunState;
 import kontor.pekko.words.Cup;
 import kontor.pekko.words.Member;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -172,9 +173,8 @@ class UniqueTest {
         }
     }
 
-    @Test
-    void noFailureLetsTwoEntitiesHaveTheSameValue() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void noFailureLetsTwoEntitiesHaveTheSameValue(long seed) {
         var chance = new Random(seed);
         try (var node = FaultyNode.open(folder, Duration.ofHours(1), Duration.ofMillis(200), Duration.ofSeconds(1))) {
             var writes = new AtomicInteger();

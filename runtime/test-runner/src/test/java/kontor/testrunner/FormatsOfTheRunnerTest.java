@@ -10,13 +10,16 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FormatsOfTheRunnerTest {
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    // The runner is built without any other module, so it cannot use runtime/seeds.
+    private final long seed = Long.getLong("kontor.seed", 1);
     private final Random random = new Random(seed);
 
     @Test
+    @Tag("seeded")
     void aResultWithAnyMessagesSurvivesAsOneLine() {
         for (int i = 0; i < 500; i++) {
             var result = new ClassResult("a.BTest", Duration.ofMillis(i), i, messages(), messages());
@@ -29,6 +32,7 @@ class FormatsOfTheRunnerTest {
     }
 
     @Test
+    @Tag("seeded")
     void theFirstMatchingRuleDecidesHoweverAnEditorSavedTheFile() {
         var slow = new TestClass("runtime/a", "a.SlowTest", Set.of("slow"));
         var plain = new TestClass("runtime/a", "a.PlainTest", Set.of());

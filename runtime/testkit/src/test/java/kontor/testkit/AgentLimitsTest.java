@@ -21,6 +21,8 @@ import java.util.Random;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.AgentExchange;
+import kontor.seeds.Seeded;
+import kontor.seeds.Seeds;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import kontor.testkit.words.Trip;
@@ -74,8 +76,9 @@ class AgentLimitsTest {
     }
 
     @Test
+    @Seeded
     void callsOfAnyKindInAnyOrderGetWhatFitsAndNoMore() {
-        for (long seed = 0; seed < 25; seed++) {
+        Seeds.first(25).forEach(seed -> {
             var random = new Random(seed);
             var turns = new ArrayList<ModelTurn>();
             long granted = 0;
@@ -95,11 +98,11 @@ class AgentLimitsTest {
                     .when($.Trip.ask, ASK)
                     .after(days(1));
 
-            (seed == 0 ? story.afterCrashAtEveryStep() : story)
+            (seed % 25 == 0 ? story.afterCrashAtEveryStep() : story)
                     .thenAnswers($.Trip.ask, _ -> true)
                     .then(world ->
                             assertThat(world.entity($.Tally, "grants").kept()).isEqualTo(expected));
-        }
+        });
     }
 
     static final class Indirect implements Business {

@@ -19,7 +19,6 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
@@ -38,6 +37,8 @@ import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.spi.Run;
 import kontor.sdk.words.Event;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.simulation.Dice;
 import kontor.testkit.virtual.VirtualNode;
@@ -98,25 +99,15 @@ class FlowSimulationTest {
     }
 
     @Test
+    @Simulator
     void limitsHoldAndNothingIsStrandedWhateverHappens() {
-        simulate(SEEDS, false);
+        Seeds.first(SEEDS).forEach(seed -> new Life(seed).play(false));
     }
 
     @Test
+    @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
-        simulate(SEEDS / 2, true);
-    }
-
-    private static void simulate(int count, boolean pauses) {
-        var only = Long.getLong("kontor.seed");
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", count)) : LongStream.of(only);
-        seeds.forEach(seed -> {
-            try {
-                new Life(seed).play(pauses);
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed + " fails (-Dkontor.seed=" + seed + "): " + e.getMessage(), e);
-            }
-        });
+        Seeds.first(SEEDS / 2).forEach(seed -> new Life(seed).play(true));
     }
 
     private static final class Life implements Witness {

@@ -25,13 +25,15 @@ import kontor.sdk.Rule;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.seeds.Seeded;
+import kontor.seeds.SeededTest;
+import kontor.seeds.Seeds;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Test;
 
 /** Random sequences of invoices, charges, refunds, credit notes and voids in several currencies end as a simple ledger says. */
 class LedgerModelTest {
-    private static final long SEED = Long.getLong("kontor.seed", 49);
     private static final List<Currency> CURRENCIES =
             Stream.of("EUR", "JPY", "KWD", "CHF").map(Currency::getInstance).toList();
     private static final BigDecimal RATE = new BigDecimal("0.19");
@@ -216,12 +218,13 @@ class LedgerModelTest {
     }
 
     @Test
+    @Seeded
     void theBooksAgreeWithTheLedger() {
-        LongStream.range(SEED, SEED + 30).forEach(seed -> check(seed, 40, false));
+        Seeds.from(49, 30).forEach(seed -> check(seed, 40, false));
     }
 
-    @Test
-    void theyAgreeWheneverTheNodeDies() {
-        check(SEED, 10, true);
+    @SeededTest(49)
+    void theyAgreeWheneverTheNodeDies(long seed) {
+        check(seed, 10, true);
     }
 }

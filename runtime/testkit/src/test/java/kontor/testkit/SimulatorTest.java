@@ -3,8 +3,9 @@ package kontor.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.LongStream;
 import kontor.kernel.model.Model;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,24 +19,24 @@ class SimulatorTest {
     private static final Model MODEL = RehearsalModel.model(List.of(Playground.class, Lockers.class));
 
     @Test
+    @Simulator
     void nothingIsLostOrDoubledWhateverHappens() {
-        var only = Long.getLong("kontor.seed");
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS)) : LongStream.of(only);
+        var seeds = Seeds.first(SEEDS).stream();
         seeds.parallel().forEach(SimulatorTest::simulate);
     }
 
     @Test
+    @Simulator
     void everyBranchBeginsOnceAndReportsOnceWhateverHappens() {
         var model = RehearsalModel.model(List.of(Playground.class, Lockers.class, Forks.class));
-        var only = Long.getLong("kontor.seed");
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS / 5)) : LongStream.of(only);
+        var seeds = Seeds.first(SEEDS / 5).stream();
         seeds.parallel().forEach(seed -> simulate(seed, new Simulation(model, seed, Forks.VERBS)));
     }
 
     @Test
+    @Simulator
     void aPausedNodeDoesNothingAndAfterwardsEverythingOnce() {
-        var only = Long.getLong("kontor.seed");
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", SEEDS / 5)) : LongStream.of(only);
+        var seeds = Seeds.first(SEEDS / 5).stream();
         seeds.parallel().forEach(seed -> simulate(seed, new Simulation(MODEL, seed).withPauses()));
     }
 

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.testkit.simulation.PlantedBug;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,24 +24,22 @@ class TransactionSimulationTest {
     private static final int SEEDS = 100;
     private static final Path KERNEL = Path.of("../kernel/src/main/java/kontor/kernel");
 
-    private static LongStream seeds(long count) {
-        var only = Long.getLong("kontor.seed");
-        return only == null ? LongStream.range(0, Long.getLong("kontor.seeds", count)) : LongStream.of(only);
-    }
-
     @Test
+    @Simulator
     void historiesAreSerializableWhateverHappens() {
-        assertThat(seeds(SEEDS)
-                        .parallel()
-                        .map(TransactionSimulationTest::simulate)
-                        .sum())
-                .as("committed transactions")
-                .isPositive();
+        long committed = Seeds.first(SEEDS).stream()
+                .parallel()
+                .map(TransactionSimulationTest::simulate)
+                .sum();
+        if (Seeds.areFixed()) {
+            assertThat(committed).as("committed transactions").isPositive();
+        }
     }
 
     @Test
+    @Simulator
     void transactionsThatWantTheSameEntitiesEndWithoutATimeout() {
-        seeds(SEEDS / 5).parallel().forEach(TransactionSimulationTest::rush);
+        Seeds.first(SEEDS / 5).stream().parallel().forEach(TransactionSimulationTest::rush);
     }
 
     static int simulate(long seed) {

@@ -17,6 +17,8 @@ import kontor.kernel.run.RunState;
 import kontor.sdk.Business;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
+import kontor.seeds.SeededTest;
+import kontor.seeds.Seeds;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Tag;
@@ -126,9 +128,9 @@ class UndoOperationsTest {
                 .then(world -> assertThat(world.entity($.Tally, "seat").kept()).isZero());
     }
 
-    @Test
-    void aRunThatIsCancelledWithUndoAtAnyMomentLeavesNothingEvenIfTheNodeDies() {
-        var random = new SplittableRandom(49);
+    @SeededTest(49)
+    void aRunThatIsCancelledWithUndoAtAnyMomentLeavesNothingEvenIfTheNodeDies(long seed) {
+        var random = new SplittableRandom(seed);
         var callsSeen = new HashSet<Integer>();
         for (int round = 0; round < 240; round++) {
             int before = round % 60;
@@ -151,7 +153,9 @@ class UndoOperationsTest {
                 }
             });
         }
-        assertThat(callsSeen).containsExactlyInAnyOrder(0, 2);
+        if (Seeds.areFixed()) {
+            assertThat(callsSeen).containsExactlyInAnyOrder(0, 2);
+        }
     }
 
     private static void cancelAndCrash(FlowStage stage, int tasks) {

@@ -21,6 +21,7 @@ import kontor.node.transfer.Book;
 import kontor.node.transfer.Clinic;
 import kontor.node.transfer.Patients;
 import kontor.node.transfer.Unclear;
+import kontor.seeds.SeededTest;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -217,9 +218,8 @@ class ImportCommandTest {
                 .contains("never changes");
     }
 
-    @Test
-    void anythingExportedAndImportedChangesNothing() throws IOException {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void anythingExportedAndImportedChangesNothing(long seed) throws IOException {
         var patients = new Patients(new SplittableRandom(seed));
         var rows = new StringBuilder();
         for (int i = 0; i < 700; i++) {

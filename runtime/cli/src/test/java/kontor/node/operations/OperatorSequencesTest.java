@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,19 +35,25 @@ final class OperatorSequencesTest {
     private static final int LENGTH = 7;
 
     @AutoClose
-    private static final PostgresServer SERVER = PostgresServer.create();
+    private static PostgresServer server;
 
     @TempDir
     Path folder;
 
+    // Exploration executes this class many times in one JVM, and each execution closes the server.
+    @BeforeAll
+    static void startServer() {
+        server = PostgresServer.create();
+    }
+
     static LongStream seeds() {
-        var only = Long.getLong("kontor.seed");
-        long usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
-        return only == null ? LongStream.range(0, Long.getLong("kontor.seeds", usual)) : LongStream.of(only);
+        int usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
+        return Seeds.first(usual).stream();
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Simulator
     void productionKeepsWhatItHasAcknowledged(long seed) throws Exception {
         var random = new SplittableRandom(seed);
         var drawn = random.ints(LENGTH, 0, Action.values().length)
@@ -73,7 +82,7 @@ final class OperatorSequencesTest {
         var actions = Stream.of(List.of(ENTER, ENTER), drawn, List.of(RESTART))
                 .flatMap(List::stream)
                 .toList();
-        try (var company = new Company(folder, SERVER, startsOnPostgres, new SplittableRandom(seed))) {
+        try (var company = new Company(folder, server, startsOnPostgres, new SplittableRandom(seed))) {
             for (int i = 0; i < actions.size(); i++) {
                 try {
                     company.suffer(actions.get(i));

@@ -14,8 +14,8 @@ import kontor.kernel.model.Json;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 200 buyers ask for 100 seats at once, each for one to four of them, all or none. */
@@ -48,9 +48,9 @@ final class SeatRushTest {
 
     private record Buyer(String id, List<String> seats) {}
 
-    @Test
-    void noSeatIsSoldTwiceAndNobodyIsRefusedWhoseSeatsWereFree(@TempDir Path folder) throws Exception {
-        var buyers = buyers();
+    @SeededTest(1)
+    void noSeatIsSoldTwiceAndNobodyIsRefusedWhoseSeatsWereFree(long seed, @TempDir Path folder) throws Exception {
+        var buyers = buyers(seed);
         try (var stage = new Stage(folder, THEATRE)) {
             var desk = stage.operator();
             IntStream.range(0, SEATS).parallel().forEach(seat -> desk.write("POST", "/db/Seat/s" + seat, "{}"));
@@ -89,9 +89,7 @@ final class SeatRushTest {
         }
     }
 
-    private static List<Buyer> buyers() {
-        long seed = Long.getLong("kontor.seed", System.nanoTime());
-        System.err.println("SeatRushTest: seed " + seed);
+    private static List<Buyer> buyers(long seed) {
         var random = new Random(seed);
         return IntStream.range(0, BUYERS)
                 .mapToObj(i -> new Buyer(

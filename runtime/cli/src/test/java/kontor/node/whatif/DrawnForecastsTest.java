@@ -22,15 +22,14 @@ import kontor.node.files.Visitor;
 import kontor.sdk.Business;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
+import kontor.seeds.SeededTest;
 import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** For random rules with files, steps, branches and undo, a rehearsal, a node and a forecast agree, or the forecast names the rule. */
 @Tag("slow")
 class DrawnForecastsTest {
-    private static final long SEED = Long.getLong("kontor.seed", 49);
     private static final int RULES = 24;
     private static final List<String> EXACT = List.of(
             "add(id, 1);",
@@ -111,9 +110,9 @@ class DrawnForecastsTest {
                 .orElse("0 0");
     }
 
-    @Test
-    void allThreeAgreeOrTheForecastNamesWhatItHasGuessed(@TempDir Path folder) throws Exception {
-        var random = new Random(SEED);
+    @SeededTest(49)
+    void allThreeAgreeOrTheForecastNamesWhatItHasGuessed(long seed, @TempDir Path folder) throws Exception {
+        var random = new Random(seed);
         var bodies = Stream.generate(() -> body(random)).limit(RULES).toList();
         var jar = sources(bodies).jar(folder);
         var rehearsed = rehearsed(jar);
@@ -140,12 +139,12 @@ class DrawnForecastsTest {
                         .filter(note -> note.startsWith(rule + ":"))
                         .toList()
                         .toString();
-                assertThat(rehearsed.get(i)).as("seed %d: %s", SEED, body).isEqualTo(real);
+                assertThat(rehearsed.get(i)).as("seed %d: %s", seed, body).isEqualTo(real);
                 if (GUESSED.stream().anyMatch(body::contains)) {
                     assertThat(notes).as(body).contains("made-up result of step");
                 } else {
                     assertThat(forecastOf(report, rule))
-                            .as("seed %d: %s", SEED, body)
+                            .as("seed %d: %s", seed, body)
                             .isEqualTo(real);
                     assertThat(notes).as(body).matches(body.endsWith(REFUSAL) ? ".*would end early.*" : "\\[]");
                 }

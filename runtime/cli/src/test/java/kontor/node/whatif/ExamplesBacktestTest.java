@@ -34,6 +34,8 @@ import kontor.node.cli.client.NodePast;
 import kontor.node.libraries.WorkshopExample;
 import kontor.node.release.Candidate;
 import kontor.sdk.Business;
+import kontor.seeds.Seeded;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -44,7 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each example plays its story, and then its messages again at once and in any order. The same code must not differ from that. */
 @Tag("slow")
 class ExamplesBacktestTest {
-    private static final long SEED = Long.getLong("kontor.seed", 38);
+    private static final long SEED = 38;
     private static final int LOAD = 40;
     private static final Path EXAMPLES = Path.of("../../business-examples");
 
@@ -53,6 +55,7 @@ class ExamplesBacktestTest {
 
     @Test
     @SuppressWarnings("unchecked") // The array has the classes of businesses.
+    @Seeded
     void theSameCodeUnderAnotherReleaseReportsNoDifference() throws IOException, InterruptedException {
         Class<? extends Business>[] classes = ServiceLoader.load(Business.class).stream()
                 .map(ServiceLoader.Provider::type)
@@ -72,13 +75,15 @@ class ExamplesBacktestTest {
 
             var report = backtest(production, renamed(model));
 
-            System.err.println("seed " + SEED + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
+            System.err.println("seed " + Seeds.one(SEED) + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
             assertThat(report.differences()).isEmpty();
-            assertThat(report.runs()).isGreaterThan(500);
-            assertThat(report.notReproduced().stream()
-                            .mapToLong(BacktestReport.NotReproduced::count)
-                            .sum())
-                    .isLessThan(report.runs() / 10);
+            if (Seeds.areFixed()) {
+                assertThat(report.runs()).isGreaterThan(500);
+                assertThat(report.notReproduced().stream()
+                                .mapToLong(BacktestReport.NotReproduced::count)
+                                .sum())
+                        .isLessThan(report.runs() / 10);
+            }
         }
     }
 
@@ -93,6 +98,7 @@ class ExamplesBacktestTest {
             apifirst    | 1_000, money("0.002")      | 0, money("0.25")                          | *0(\\.0+)? | *0\\.50
             newsletter  | Math.min(500               | Math.min(400                              | text:0:500 | text:0:400
             """)
+    @Seeded
     void anEditedFigureGivesTheDifferenceThatASecondNodeWithThatFigureHas(
             String example, String figure, String edited, String expected, String expectedThen)
             throws IOException, InterruptedException {
@@ -108,6 +114,7 @@ class ExamplesBacktestTest {
 
     @Test
     @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @Seeded
     void soDoesAnotherTaxInTheWorkshopWhoseStepPrintsAFile() throws IOException, InterruptedException {
         Story story = node -> {
             var photo = node.operator()
@@ -161,7 +168,7 @@ class ExamplesBacktestTest {
             var same = backtest(production, renamed(model(jar, production)));
             var report = backtest(production, model);
 
-            System.err.println("seed " + SEED + ": " + Json.of(report));
+            System.err.println("seed " + Seeds.one(SEED) + ": " + Json.of(report));
             assertThat(same.differences()).isEmpty();
             assertThat(report.differences()).isNotEmpty();
             assertThat(report.sums().stream().filter(sum -> sum.difference().signum() != 0))
@@ -258,7 +265,7 @@ class ExamplesBacktestTest {
 
     /** Returns requests that repeat a node's messages at random, each type about as often. */
     private static List<String> load(Operator operator) {
-        var random = new Random(SEED);
+        var random = new Random(Seeds.one(SEED));
         var byType = Inventory.paged(cursor -> {
                     var page = operator.get("/events?limit=1000" + (cursor == null ? "" : "&cursor=" + cursor));
                     return new Store.Page<>(

@@ -19,14 +19,13 @@ import kontor.kernel.release.Past;
 import kontor.node.change.Operator;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodePast;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The examples and a yard have customers. A real node then lives through the days of their forecast. */
 @Tag("slow")
 class ForecastComesTrueTest {
-    private static final long SEED = Long.getLong("kontor.seed", 38);
     private static final Instant START = Instant.parse("2030-01-14T10:17:00Z");
     private static final String INTEREST = """
             final Rule interest = every("0 0 * * 5", () -> each($.Client, where($.Client.owed.above(money("2"))), client -> {
@@ -38,13 +37,13 @@ class ForecastComesTrueTest {
     @TempDir
     Path folder;
 
-    @Test
-    void sixtyDaysHaveTheMailsCallsWritesAndSumsOfTheirForecast() throws IOException {
+    @SeededTest(38)
+    void sixtyDaysHaveTheMailsCallsWritesAndSumsOfTheirForecast(long seed) throws IOException {
         var yard = Hire.sources(folder.resolve("ledger")).edit("// rules", INTEREST);
         try (var node = new MovedClockNode(folder, yard.jar(folder), START);
                 var client = new NodeClient(node.operator().url(), null)) {
             var operator = node.operator();
-            trade(node);
+            trade(node, seed);
             node.advanceTo(START.plus(Duration.ofDays(2)));
             var owed = Hire.total(operator, "Client", "owed");
 
@@ -54,7 +53,7 @@ class ForecastComesTrueTest {
 
             var past = new NodePast(client);
             var promised = promised(forecast);
-            System.err.println("seed " + SEED + ": " + forecast.rules());
+            System.err.println("seed " + seed + ": " + forecast.rules());
             assertThat(promised).hasSizeGreaterThan(30).isEqualTo(happened(operator, past, forecast.from()));
             var sums = new TreeMap<String, BigDecimal>();
             forecast.rules()
@@ -65,12 +64,12 @@ class ForecastComesTrueTest {
         }
     }
 
-    private static void trade(MovedClockNode production) throws IOException {
+    private static void trade(MovedClockNode production, long seed) throws IOException {
         var node = production.operator();
         // A copy does not know the supplier's catalogue, and 1,440 ticks of the other would take minutes.
         List.of("Catalog.sync", "Inventory.monitor")
                 .forEach(rule -> node.write("POST", "/schedules/EcommerceBusiness." + rule + "/pause", ""));
-        var random = new Random(SEED);
+        var random = new Random(seed);
         for (int n = 0; n < 6; n++) {
             var customer = "'id':'c-%d','email':'c-%<d@example.com'".formatted(n);
             var terms = "{'id':'s-%d','account':'c-%<d@example.com','customer':{%s},'plan':'%s','amount':99}"

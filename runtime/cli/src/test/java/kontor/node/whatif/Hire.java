@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.pekko.PekkoNode;
+import kontor.seeds.Seeds;
 
 /** A yard that rents out machines. Its steps write to a file, so that a test sees whether anything has left a copy. */
 final class Hire {
     static final String PRICE = "money(\"10.00\")";
-    private static final long SEED = Long.getLong("kontor.seed", 38);
 
     private Hire() {}
 
@@ -71,8 +71,9 @@ final class Hire {
     /** Bills 12 rentals, then 8 more, settles, edits and duns. Returns a time between the two halves. */
     static Instant story(QuietNode yard) {
         var node = yard.operator();
-        System.err.println("seed " + SEED);
-        var random = new Random(SEED);
+        long seed = Seeds.one(38);
+        System.err.println("seed " + seed);
+        var random = new Random(seed);
         var booked = node.send("Rental.booked", "{'id':'early'}");
         node.awaitState(booked, "sleeping");
         IntStream.range(0, 12).mapToObj(n -> rental(n, random)).toList().parallelStream()

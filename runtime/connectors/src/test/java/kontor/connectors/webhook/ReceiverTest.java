@@ -22,6 +22,9 @@ import kontor.connectors.webhook.HmacFormat.Place;
 import kontor.kernel.model.Json;
 import kontor.kernel.webhook.IncomingWebhook.Verified;
 import kontor.sdk.KontorException;
+import kontor.seeds.Seeded;
+import kontor.seeds.SeededTest;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -212,35 +215,37 @@ class ReceiverTest {
 
     @ParameterizedTest
     @MethodSource("examples")
+    @Seeded
     void randomHeadersAreRefusedAndNothingElseIsThrown(Example example) {
-        var seed = System.nanoTime();
-        var random = new Random(seed);
-        var format = HmacFormat.of(example.scheme);
-        var pieces = List.of(
-                "t",
-                "t=",
-                "v1",
-                "v1=",
-                "v1,",
-                "v0=",
-                "sha256=",
-                ",",
-                " ",
-                "=",
-                "ä",
-                "-1",
-                "9".repeat(22),
-                "" + example.second,
-                "a".repeat(64),
-                "t=" + example.second + ",");
-        for (int i = 0; i < 300; i++) {
-            var value = new StringBuilder();
-            random.ints(random.nextInt(6), 0, pieces.size()).forEach(piece -> value.append(pieces.get(piece)));
-            var changed = example.with(format.header(), value.toString());
-            assertThatThrownBy(changed::verified, "seed %d: %s", seed, value)
-                    .isInstanceOf(KontorException.class)
-                    .hasFieldOrPropertyWithValue("code", "KON-1601");
-        }
+        Seeds.of(1).forEach(seed -> {
+            var random = new Random(seed);
+            var format = HmacFormat.of(example.scheme);
+            var pieces = List.of(
+                    "t",
+                    "t=",
+                    "v1",
+                    "v1=",
+                    "v1,",
+                    "v0=",
+                    "sha256=",
+                    ",",
+                    " ",
+                    "=",
+                    "ä",
+                    "-1",
+                    "9".repeat(22),
+                    "" + example.second,
+                    "a".repeat(64),
+                    "t=" + example.second + ",");
+            for (int i = 0; i < 300; i++) {
+                var value = new StringBuilder();
+                random.ints(random.nextInt(6), 0, pieces.size()).forEach(piece -> value.append(pieces.get(piece)));
+                var changed = example.with(format.header(), value.toString());
+                assertThatThrownBy(changed::verified, "seed %d: %s", seed, value)
+                        .isInstanceOf(KontorException.class)
+                        .hasFieldOrPropertyWithValue("code", "KON-1601");
+            }
+        });
     }
 
     @Test
@@ -311,9 +316,8 @@ class ReceiverTest {
                 .isEqualTo("3eZ");
     }
 
-    @Test
-    void aSignedBodyIsNeverRefusedForItsContent() {
-        var seed = System.nanoTime();
+    @SeededTest(1)
+    void aSignedBodyIsNeverRefusedForItsContent(long seed) {
         var random = new Random(seed);
         var pieces =
                 List.of("{", "}", "[", "\"a\":", "1e999999999", "%", "%C3", "&", "=", "payload=", "\"\\ud83d\"", " ");

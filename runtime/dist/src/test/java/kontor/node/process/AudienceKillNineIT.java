@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +37,7 @@ class AudienceKillNineIT {
 
     @Test
     void everySubscriberGetsEachArticleOnceThoughTheNodeDiesWhileItIsSent() throws Exception {
-        var seed = System.nanoTime();
+        var seed = Seeds.one(1);
         System.err.println("AudienceKillNineIT seed " + seed);
         var random = new Random(seed);
         try (var node = NodeProcess.start(folder, NodeProcess.newsletter(), Map.of())) {

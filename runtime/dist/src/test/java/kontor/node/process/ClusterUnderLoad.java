@@ -20,6 +20,7 @@ import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -47,7 +48,7 @@ abstract class ClusterUnderLoad {
     /** Enough subjects to reach shards on every node. */
     private static final int SUBJECTS = 48;
 
-    private final long seed = System.nanoTime();
+    private final long seed = Seeds.one(1);
     final Random random = new Random(seed);
     private final List<Sent> all = new ArrayList<>();
     private final List<Path> businesses = new ArrayList<>();

@@ -11,6 +11,7 @@ import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +25,7 @@ class HistoryKillNineIT {
 
     @Test
     void everyEffectOfEveryEntryIsThereOnceAfterTwoKills() throws Exception {
-        var seed = System.nanoTime();
+        var seed = Seeds.one(1);
         System.err.println("HistoryKillNineIT seed " + seed);
         var jar = BusinessJar.of(folder, Ledger.class);
         try (var node = NodeProcess.start(folder, List.of(jar), Map.of());

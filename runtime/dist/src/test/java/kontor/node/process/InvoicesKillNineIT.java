@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +38,7 @@ class InvoicesKillNineIT {
 
     @Test
     void everyInvoiceHasTheNumberThatItsClientWasTold(@TempDir Path folder) throws Exception {
-        var seed = System.nanoTime();
+        var seed = Seeds.one(1);
         System.err.println("InvoicesKillNineIT seed " + seed);
         var random = new Random(seed);
         var threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +39,7 @@ class KillNineIT {
 
     @Test
     void signupsSurviveThreeKillsAtRandomMoments() throws Exception {
-        var seed = System.nanoTime();
+        var seed = Seeds.one(1);
         System.err.println("KillNineIT seed " + seed);
         var random = new Random(seed);
         try (var node = NodeProcess.start(folder, NodeProcess.saas(), Map.of())) {

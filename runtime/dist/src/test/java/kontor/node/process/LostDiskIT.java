@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.model.Json;
 import kontor.node.access.Caller;
 import kontor.node.internal.Folders;
+import kontor.seeds.Seeds;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ final class LostDiskIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    private final long seed = Seeds.one(1);
     private final Random random = new Random(seed);
     private final AtomicLong numbers = new AtomicLong();
     /** The signups that must be there, with the times of their acknowledgements. */

@@ -22,6 +22,7 @@ import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.sql.CommitGate;
 import kontor.node.sql.Database;
+import kontor.seeds.Seeds;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AfterEach;
@@ -60,7 +61,7 @@ class SqlKillNineIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    private final long seed = Seeds.one(1);
     private final Random random = new Random(seed);
     private volatile boolean answersPass = true;
     private Database books;

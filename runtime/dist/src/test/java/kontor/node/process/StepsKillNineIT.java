@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import kontor.node.change.Crm;
 import kontor.node.change.Operator;
 import kontor.node.change.Sources;
+import kontor.seeds.Seeds;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +41,7 @@ class StepsKillNineIT {
     @TempDir
     Path folder;
 
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    private final long seed = Seeds.one(1);
     private final Random random = new Random(seed);
     private Crm crm;
     private Sources books;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import kontor.node.history.Bank;
 import kontor.node.history.Nodes;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,7 @@ class TransfersKillNineIT {
 
     @Test
     void everyReadHasTheSameTotalAndEachBalanceItsAcknowledgedTransfers(@TempDir Path folder) throws IOException {
-        var seed = System.nanoTime();
+        var seed = Seeds.one(1);
         System.err.println("TransfersKillNineIT seed " + seed);
         var random = new Random(seed);
         var conf = Files.writeString(folder.resolve("kontor.conf"), "");

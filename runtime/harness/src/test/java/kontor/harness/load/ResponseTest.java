@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class ResponseTest {
     private final Response response = new Response();
 
-    @Test
-    void aResponseIsCompleteWithItsLastByteHoweverItIsCut() throws IOException {
-        long seed = new Random().nextLong();
+    @SeededTest(1)
+    void aResponseIsCompleteWithItsLastByteHoweverItIsCut(long seed) throws IOException {
         var random = new Random(seed);
         for (int i = 0; i < 500; i++) {
             int status = random.nextInt(200, 600);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import kontor.ingress.metrics.Sampler.Series;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,9 +118,8 @@ class SamplerTest {
         assertThat(node().series(0).times()).containsExactly(BEGIN + 5);
     }
 
-    @Test
-    void aTornOrDamagedFileLosesItsDamagedLinesOnly() throws IOException {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void aTornOrDamagedFileLosesItsDamagedLinesOnly(long seed) throws IOException {
         var random = new Random(seed);
         for (int i = 0; i < 100; i++) {
             Files.deleteIfExists(file());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Random;
 import kontor.sdk.KontorException;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class PermissionTest {
@@ -24,9 +25,8 @@ class PermissionTest {
         }
     }
 
-    @Test
-    void anyTextIsRefusedOrSurvivesBeingStored() {
-        long seed = new Random().nextLong();
+    @SeededTest(1)
+    void anyTextIsRefusedOrSurvivesBeingStored(long seed) {
         var chance = new Random(seed);
         var pieces = List.of(":", "*", ".", ".*", " ", "business:", "business", "node", "Account", "ü", "\n", "read");
         for (int i = 0; i < 20_000; i++) {

@@ -12,6 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Invoice.Prices;
 import kontor.sdk.builtin.Payment;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -120,9 +121,8 @@ final class InvoicingTest {
         assertThat(invoice.rounding()).isEqualTo(rest);
     }
 
-    @Test
-    void anyInvoiceAddsUp() {
-        long seed = new Random().nextLong();
+    @SeededTest(1)
+    void anyInvoiceAddsUp(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
             var items = Stream.generate(() -> BigDecimal.valueOf(random.nextLong(-99_999, 9_999_999), 4)
@@ -169,10 +169,10 @@ final class InvoicingTest {
                 .isEqualTo("8.1");
     }
 
-    @Test
-    void aLineInWholeCentsStaysAndNoLineMovesByACent() {
+    @SeededTest(49)
+    void aLineInWholeCentsStaysAndNoLineMovesByACent(long seed) {
         assertThat(lines(invoice("90.005", "10.005", "-20.00", "100.00"))).containsExactly("10.01", "-20.00", "100.00");
-        var random = new Random(49);
+        var random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             var given = random.ints(1 + random.nextInt(6), -9_999, 9_999)
                     .mapToObj(units -> BigDecimal.valueOf(units, 2 + random.nextInt(2)))

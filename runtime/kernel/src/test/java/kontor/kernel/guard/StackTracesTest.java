@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Sizes;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class StackTracesTest {
@@ -75,9 +76,9 @@ class StackTracesTest {
                 .doesNotContain("passw");
     }
 
-    @Test
-    void anyExceptionFitsItsLimitKeepsItsRootCauseAndLogsNoMessage() {
-        var random = new Random(55);
+    @SeededTest(55)
+    void anyExceptionFitsItsLimitKeepsItsRootCauseAndLogsNoMessage(long seed) {
+        var random = new Random(seed);
         var parts = new String[] {"\n\tat ", "\r", ": ", " ", "\u2028", "\uD83D", "語", "\0", "Caused by: ", "\""};
         for (int round = 0; round < 40; round++) {
             Throwable thrown = at(new ArithmeticException("private"), "bank.Bank");

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import kontor.kernel.words.Warehouse;
-import org.junit.jupiter.api.Test;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,9 +29,8 @@ class EquivalenceTest {
         assertThat(Equivalence.test(Warehouse.json(b), Warehouse.json(a))).isEqualTo(same);
     }
 
-    @Test
-    void anyValueEqualsWhatTheStoreReturnsAndHasTheBytesThatWereCounted() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void anyValueEqualsWhatTheStoreReturnsAndHasTheBytesThatWereCounted(long seed) {
         var random = new SplittableRandom(seed);
         for (int i = 0; i < 2_000; i++) {
             var value = Json.of(any(random, 3));

@@ -12,6 +12,7 @@ import java.util.Random;
 import kontor.kernel.words.Item;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.KontorException;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -157,9 +158,8 @@ class FitTest {
         }
     }
 
-    @Test
-    void aRoundTripKeepsTheText() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void aRoundTripKeepsTheText(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
             var given = Json.object().put("id", "i").put("name", "n").put("stock", random.nextLong());

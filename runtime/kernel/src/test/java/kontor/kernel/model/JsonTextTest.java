@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import kontor.kernel.message.Ids;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 /** Stored hashes are of the text that Jackson writes. */
@@ -18,11 +19,11 @@ class JsonTextTest {
     private static final JsonNodeFactory NODES = new JsonNodeFactory(true);
     private static final String CHARACTERS = "ab/ \"\\\b\t\n\f\r\0\u001f\u007f\u00e4\u20ac\u2028\ud83c\udf89";
 
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-    private final Random random = new Random(seed);
+    private final Random random = new Random(1);
 
-    @Test
-    void anyTreeIsWrittenAsJacksonWritesIt() throws IOException {
+    @SeededTest(1)
+    void anyTreeIsWrittenAsJacksonWritesIt(long seed) throws IOException {
+        random.setSeed(seed);
         for (int i = 0; i < 5_000; i++) {
             var tree = tree(3);
             var text = Json.text(tree);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kontor.sdk.Default;
 import kontor.sdk.Was;
 import kontor.sdk.words.Noun;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -56,9 +57,8 @@ class TranslationTest {
                 .shape();
     }
 
-    @Test
-    void aValueFitsTheOtherReleaseAndComesBackAsItWas() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void aValueFitsTheOtherReleaseAndComesBackAsItWas(long seed) {
         var random = new Random(seed);
         Supplier<Line> line = () ->
                 new Line(List.of("red", "sku", "crimson").get(random.nextInt(3)), Colour.values()[random.nextInt(2)]);

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import kontor.kernel.model.Json;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class SecretsTest {
@@ -20,9 +21,8 @@ class SecretsTest {
         return new Secrets(Map.of("key", () -> value));
     }
 
-    @Test
-    void aSecretIsStruckAsTextAsJsonFromAnAddressAndFromAHeader() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void aSecretIsStruckAsTextAsJsonFromAnAddressAndFromAHeader(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             var value = random.ints(16 + random.nextInt(30), 0, ALPHABET.length())

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Random;
 import kontor.sdk.Rate;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class BucketsTest {
@@ -125,9 +126,8 @@ class BucketsTest {
     }
 
     /** For any arrival times, no interval has more uses than one period's plus those refilled during it. */
-    @Test
-    void noIntervalExceedsTheRate() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void noIntervalExceedsTheRate(long seed) {
         var random = new Random(seed);
         var rate = new Rate(1 + random.nextInt(20), Duration.ofMillis(1 + random.nextInt(5_000)));
         var uses = new ArrayDeque<Long>();

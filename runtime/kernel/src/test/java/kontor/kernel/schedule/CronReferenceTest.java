@@ -17,8 +17,10 @@ import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import kontor.seeds.Seeded;
+import kontor.seeds.SeededTest;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -101,21 +103,25 @@ class CronReferenceTest {
                 "Atlantic/Azores",
                 "Pacific/Apia"
             })
+    @Seeded
     void aroundChangedClocksEveryTickIsWhereTheClockShowsIt(String id) {
-        var zone = ZoneId.of(id);
-        for (int i = 0; i < CASES; i++) {
-            var minutes = minutes();
-            var hours = hours();
-            var day = Instant.parse("2010-01-01T00:00:00Z").plus(any(0, 20 * 365), ChronoUnit.DAYS);
-            var change = zone.getRules().nextTransition(day);
-            var from = (change == null ? day : change.getInstant()).minus(Duration.ofHours(30));
-            var until = from.plus(Duration.ofHours(60));
-            var cron = Cron.of(minutes.text() + " " + hours.text() + " * * *", zone);
+        Seeds.of(14).forEach(seed -> {
+            random.setSeed(seed);
+            var zone = ZoneId.of(id);
+            for (int i = 0; i < CASES; i++) {
+                var minutes = minutes();
+                var hours = hours();
+                var day = Instant.parse("2010-01-01T00:00:00Z").plus(any(0, 20 * 365), ChronoUnit.DAYS);
+                var change = zone.getRules().nextTransition(day);
+                var from = (change == null ? day : change.getInstant()).minus(Duration.ofHours(30));
+                var until = from.plus(Duration.ofHours(60));
+                var cron = Cron.of(minutes.text() + " " + hours.text() + " * * *", zone);
 
-            assertThat(cron.between(from, until, MANY))
-                    .as("%s in %s from %s", cron.expression(), zone, from)
-                    .isEqualTo(reference(minutes.meaning(), hours.meaning(), zone, from, until));
-        }
+                assertThat(cron.between(from, until, MANY))
+                        .as("%s in %s from %s", cron.expression(), zone, from)
+                        .isEqualTo(reference(minutes.meaning(), hours.meaning(), zone, from, until));
+            }
+        });
     }
 
     private Text<Predicate<LocalDate>> daysOfMonth() {
@@ -190,8 +196,9 @@ class CronReferenceTest {
         };
     }
 
-    @Test
-    void everyDayIsOneThatTheFieldsName() {
+    @SeededTest(14)
+    void everyDayIsOneThatTheFieldsName(long seed) {
+        random.setSeed(seed);
         var from = LocalDate.of(2027, 1, 1);
         for (int i = 0; i < CASES; i++) {
             var ofMonth = daysOfMonth();

@@ -25,6 +25,7 @@ import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -135,9 +136,8 @@ class OutboxTest {
         assertThat(after.started()).containsExactly("s1");
     }
 
-    @Test
-    void howeverEnvelopesAreRepeatedReorderedAndLostEachTakesEffectOnce() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void howeverEnvelopesAreRepeatedReorderedAndLostEachTakesEffectOnce(long seed) {
         var random = new Random(seed);
         var taken = new ArrayList<String>();
         long mark = 0;

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import kontor.seeds.SeededTest;
 
 class InstantTextTest {
-    @Test
-    void anyTimeIsWrittenAsTheJdkWritesIt() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void anyTimeIsWrittenAsTheJdkWritesIt(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             int unit = List.of(1, 1_000, 1_000_000, 1_000_000_000).get(i % 4);

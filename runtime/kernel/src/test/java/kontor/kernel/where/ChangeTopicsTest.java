@@ -17,6 +17,7 @@ import kontor.kernel.model.Shapes;
 import kontor.sdk.Indexed;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Noun;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,7 @@ class ChangeTopicsTest {
             @Indexed long row,
             @Nullable String note) {}
 
-    private final Random random = new Random(Long.getLong("kontor.seed", 54));
+    private final Random random = new Random(54);
 
     private static Set<Integer> ofWrite(Seat before, Seat after) {
         var topics = new HashSet<Integer>();
@@ -72,8 +73,9 @@ class ChangeTopicsTest {
         };
     }
 
-    @Test
-    void everyWriteOfARowThatMatchesBeforeOrAfterReachesTheQuery() {
+    @SeededTest(54)
+    void everyWriteOfARowThatMatchesBeforeOrAfterReachesTheQuery(long seed) {
+        random.setSeed(seed);
         for (int i = 0; i < 5_000; i++) {
             var id = "t" + random.nextInt(3);
             var before = new Seat(id, text(), random.nextInt(3), text());

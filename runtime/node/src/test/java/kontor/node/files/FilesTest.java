@@ -40,6 +40,7 @@ import kontor.node.config.NodeConfig;
 import kontor.node.files.Visitor.Answer;
 import kontor.node.personal.Practice;
 import kontor.node.restore.Mailbox;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -404,12 +405,12 @@ final class FilesTest {
         return new Visitor(node.url(), "").send("GET", path, BodyPublishers.noBody(), headers);
     }
 
-    @Test
-    void anyRangeOfALinkHasThoseBytesWhateverAMailServiceAddsToTheLink() {
+    @SeededTest(49)
+    void anyRangeOfALinkHasThoseBytesWhateverAMailServiceAddsToTheLink(long seed) {
         var film = Studio.photo(300_000, 9);
         var link = root.json("POST", "/files/" + root.upload("film.jpg", JPEG, film) + "/links", "")
                         .at("/url") + "?utm_source=mail";
-        var random = new Random(49);
+        var random = new Random(seed);
         for (int round = 0; round < 20; round++) {
             int first = random.nextInt(film.length);
             int last = first + random.nextInt(film.length);

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import kontor.node.restore.Identity;
 import kontor.node.restore.Identity.Role;
 import kontor.node.third.MemoryDocuments;
+import kontor.seeds.SeededTest;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.place.Places;
@@ -77,9 +78,9 @@ final class ClaimTest {
                 .containsExactly(OWNED, OWNED);
     }
 
-    @Test
-    void aCloneAtAnotherAddressNeverOwnsItWhateverItsAgeAndClock() {
-        var random = new SplittableRandom(48);
+    @SeededTest(48)
+    void aCloneAtAnotherAddressNeverOwnsItWhateverItsAgeAndClock(long seed) {
+        var random = new SplittableRandom(seed);
         var original = node(production, "production");
         for (int i = 0; i < 20; i++) {
             run(Duration.ofMillis(random.nextInt(8_000)), original);

@@ -15,10 +15,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.node.policy.RandomRequests.Request;
+import kontor.seeds.SeededTest;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -33,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Execution(ExecutionMode.SAME_THREAD)
 class TenantIsolationTest {
-    private static final long SEED = Long.getLong("kontor.seed", 54);
+    /** The rows of the shared nodes and the search for planted leaks always use this seed. */
+    private static final long SEED = 54;
 
     /** Each operation that the caller is not refused outright gets this many requests. */
     private static final int ROUNDS = "long".equals(System.getProperty("kontor.chaos")) ? 200 : 12;
@@ -73,8 +75,8 @@ class TenantIsolationTest {
         other.close();
     }
 
-    private void compare(String role, Predicate<Request> chosen, BooleanSupplier isEnough) {
-        var draws = new RandomRequests(new Random(SEED + role.hashCode()), document);
+    private void compare(long seed, String role, Predicate<Request> chosen, BooleanSupplier isEnough) {
+        var draws = new RandomRequests(new Random(seed + role.hashCode()), document);
         var refused = new HashSet<String>();
         for (int round = 0; round < ROUNDS && !isEnough.getAsBoolean(); round++) {
             for (var request : Stream.concat(draws.ofRoutes().stream(), draws.ofTools(tools).stream())
@@ -105,56 +107,62 @@ class TenantIsolationTest {
         return first;
     }
 
-    private void compareAll(String role) {
-        compare(role, _ -> true, () -> !differences.isEmpty());
+    private void compareAll(long seed, String role) {
+        compare(seed, role, _ -> true, () -> !differences.isEmpty());
         assertThat(differences)
-                .as("the differences with -Dkontor.seed=%d", SEED)
+                .as("the differences with -Dkontor.seed=%d", seed)
                 .isEmpty();
     }
 
-    @Test
-    void staffLearnNothingAboutAnotherTenant() {
-        compareAll("staff");
+    @SeededTest(SEED)
+    void staffLearnNothingAboutAnotherTenant(long seed) {
+        compareAll(seed, "staff");
 
-        assertThat(succeeded)
-                .contains(
-                        "GET /db/Show",
-                        "GET /db/Booking/count",
-                        "GET /db/Show/{id}/history",
-                        "GET /sums/Booking",
-                        "GET /workbooks/Show",
-                        "POST /db/Venue/search",
-                        "POST /db/Scan",
-                        "PATCH /db/Show/{id}",
-                        "MCP list_Booking",
-                        "LIVE GET /db/Show",
-                        "POST /files");
+        if (Seeds.areFixed()) {
+            assertThat(succeeded)
+                    .contains(
+                            "GET /db/Show",
+                            "GET /db/Booking/count",
+                            "GET /db/Show/{id}/history",
+                            "GET /sums/Booking",
+                            "GET /workbooks/Show",
+                            "POST /db/Venue/search",
+                            "POST /db/Scan",
+                            "PATCH /db/Show/{id}",
+                            "MCP list_Booking",
+                            "LIVE GET /db/Show",
+                            "POST /files");
+        }
     }
 
-    @Test
-    void aBuyerLearnsNothingAboutAnotherBuyer() {
-        compareAll("buyer");
+    @SeededTest(SEED)
+    void aBuyerLearnsNothingAboutAnotherBuyer(long seed) {
+        compareAll(seed, "buyer");
 
-        assertThat(succeeded)
-                .contains(
-                        "GET /db/Booking",
-                        "GET /db",
-                        "GET /openapi.json",
-                        "POST /verbs/Booking.drop",
-                        "MCP tools/list");
+        if (Seeds.areFixed()) {
+            assertThat(succeeded)
+                    .contains(
+                            "GET /db/Booking",
+                            "GET /db",
+                            "GET /openapi.json",
+                            "POST /verbs/Booking.drop",
+                            "MCP tools/list");
+        }
     }
 
-    @Test
-    void aVisitorLearnsNothingThatIsNotPublished() {
-        compareAll("anyone");
+    @SeededTest(SEED)
+    void aVisitorLearnsNothingThatIsNotPublished(long seed) {
+        compareAll(seed, "anyone");
 
-        assertThat(succeeded).contains("GET /db/Show", "POST /verbs/Show.like");
+        if (Seeds.areFixed()) {
+            assertThat(succeeded).contains("GET /db/Show", "POST /verbs/Show.like");
+        }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"leaks-rows", "leaks-a-field", "leaks-a-file", "leaks-ids", "read:Show"})
     void aPlantedLeakIsNoticed(String role) {
-        compare(role, request -> request.method().equals("GET"), () -> !differences.isEmpty());
+        compare(SEED, role, request -> request.method().equals("GET"), () -> !differences.isEmpty());
 
         assertThat(differences).isNotEmpty();
     }

@@ -3,7 +3,7 @@ package kontor.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.util.stream.LongStream;
+import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +19,10 @@ class DrawnBusinessesTest {
     private final Simulator simulator = new Simulator(Club.jars());
 
     @Test
+    @kontor.seeds.Simulator
     void everyPromiseHoldsWhereFeaturesMeet() throws IOException {
-        var only = Long.getLong("kontor.seed");
         var usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
-        var seeds = only == null ? LongStream.range(0, Long.getLong("kontor.seeds", usual)) : LongStream.of(only);
-        for (long seed : seeds.toArray()) {
+        for (long seed : Seeds.first(usual).stream().toArray()) {
             var report = simulator.play(seed);
             assertThat(report.broken()).withFailMessage(report::toString).isEmpty();
         }

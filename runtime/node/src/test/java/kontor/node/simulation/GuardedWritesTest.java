@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.testkit.simulation.Dice;
 import kontor.testkit.virtual.Witness;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A write under a policy keeps its condition through the simulator's crashes, and through a deployment with other names. */
 @Tag("slow")
 class GuardedWritesTest {
-    private static final int SEEDS = Integer.getInteger("kontor.seeds", 5);
+    private static final int SEEDS = 5;
     private static final int ROUNDS = 12;
     private static final List<String> HOLDERS = List.of("ann", "bob");
 
@@ -29,9 +30,10 @@ class GuardedWritesTest {
     Path folder;
 
     @Test
-    void aCallerWritesOnceToARowThatIsItsOwnAndNeverToOneThatHasChangedHands() throws IOException {
+    @Simulator
+    void aCallerWritesOnceToARowThatIsItsOwnAndNeverToOneThatHasChangedHands() {
         var club = new Club(Club.jars());
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.from(1, SEEDS).forEach(seed -> {
             var dice = new Dice(seed);
             var random = dice.random().split();
             var first = Release.draw(random).getFirst();
@@ -55,7 +57,7 @@ class GuardedWritesTest {
 
                 check(site, seed);
             }
-        }
+        });
     }
 
     private static void play(Clients clients, int round) {

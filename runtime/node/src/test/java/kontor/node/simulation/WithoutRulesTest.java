@@ -4,7 +4,6 @@ import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +16,8 @@ import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.testkit.simulation.Dice;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Witness;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A write without rules stays one through the simulator's crashes, and through a deployment with other names. */
 @Tag("slow")
 class WithoutRulesTest {
-    private static final int SEEDS = Integer.getInteger("kontor.seeds", 5);
+    private static final int SEEDS = 5;
     private static final List<String> IMPORTED =
             IntStream.range(0, 12).mapToObj(i -> "old-" + i).toList();
 
@@ -35,9 +36,10 @@ class WithoutRulesTest {
     Path folder;
 
     @Test
-    void everyRowIsWrittenOnceAndOnlyAUsualWriteIsHeardOf() throws IOException {
+    @Simulator
+    void everyRowIsWrittenOnceAndOnlyAUsualWriteIsHeardOf() {
         var club = new Club(Club.jars());
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        Seeds.from(1, SEEDS).forEach(seed -> {
             var dice = new Dice(seed);
             var random = dice.random().split();
             var first = Release.draw(random).getFirst();
@@ -80,7 +82,7 @@ class WithoutRulesTest {
                         .isNotEmpty()
                         .allMatch(hook -> hook.body().at("/data/id").asText().equals("new"));
             }
-        }
+        });
     }
 
     @Test

@@ -14,30 +14,26 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import kontor.seeds.SeededTest;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Kills writers and Cassandra: every acknowledged write survives, and no write is partial. */
 // Far longer than the test takes: a write that never completes must not block the build forever.
 @Timeout(600)
 @Tag("slow")
 final class CassandraKillTest {
-    private static final Logger LOG = LoggerFactory.getLogger(CassandraKillTest.class);
     private static final int ROUNDS = 3;
     private static final int LINES = 400;
     private final CassandraServer server = CassandraServer.shared();
     private final AcknowledgedWrites expected = new AcknowledgedWrites();
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-    private final Random random = new Random(seed);
+    private final Random random = new Random(1);
 
     /** Each writer takes the shards from the one that was killed. */
-    @Test
-    void acknowledgedWritesSurviveAKilledWriter() throws Exception {
-        LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
+    @SeededTest(1)
+    void acknowledgedWritesSurviveAKilledWriter(long seed) throws Exception {
+        random.setSeed(seed);
         try (var store = Keyspace.store(List.of(THING), SHARDS)) {
             for (int round = 0; round < ROUNDS; round++) {
                 kill(random.nextLong(), 50 + random.nextInt(LINES));
@@ -89,8 +85,9 @@ final class CassandraKillTest {
     }
 
     /** No write fails: writes in progress wait until Cassandra responds again. */
-    @Test
-    void acknowledgedWritesSurviveAKilledCassandra() throws Exception {
+    @SeededTest(1)
+    void acknowledgedWritesSurviveAKilledCassandra(long seed) throws Exception {
+        random.setSeed(seed);
         assumeTrue(System.getProperty("kontor.cassandra.port") == null, "somebody else's Cassandra is not killed");
         try (var store = Keyspace.store(List.of(THING), SHARDS)) {
             var acknowledged = new AtomicInteger();

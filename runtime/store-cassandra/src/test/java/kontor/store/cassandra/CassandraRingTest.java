@@ -19,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
+import kontor.seeds.Seeds;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
@@ -145,7 +146,7 @@ final class CassandraRingTest {
     void anyNodeMayFail() throws Exception {
         var expected = new AcknowledgedWrites();
         var acknowledged = new AtomicInteger();
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+        long seed = Seeds.one(1);
         try (var store = CassandraStore.open(settings(ROLE, Tls.ON), List.of(THING), SHARDS, Meters.NONE)) {
             var writes = new RandomWriter(store, seed, line -> {
                 expected.acknowledged(line);

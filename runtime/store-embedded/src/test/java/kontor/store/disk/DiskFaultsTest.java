@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,9 +29,9 @@ final class DiskFaultsTest {
     @TempDir
     Path folder;
 
-    @Test
-    void aFailedCheckpointOfAnyThreadLosesNothing() throws Exception {
-        assertThat(sweep("checkpoints"))
+    @SeededTest(1)
+    void aFailedCheckpointOfAnyThreadLosesNothing(long seed) throws Exception {
+        assertThat(sweep("checkpoints", seed))
                 .contains(
                         "SYNC ./data/kontor.db by kontor-store-ch: stops with KON-3500",
                         "SYNC ./data/kontor.db by kontor-store-wr: stops with KON-3500",
@@ -40,37 +40,35 @@ final class DiskFaultsTest {
                         "SYNC ./data/kontor.db-log by kontor-store-wr: stops with KON-3500");
     }
 
-    @Test
-    void aFailureWhileAKilledStoreIsRecoveredPrunedOrBackedUpLosesNothing() throws Exception {
-        assertThat(sweep("recovery"))
+    @SeededTest(1)
+    void aFailureWhileAKilledStoreIsRecoveredPrunedOrBackedUpLosesNothing(long seed) throws Exception {
+        assertThat(sweep("recovery", seed))
                 .contains(
                         "SYNC ./data/kontor.db by java: the start is refused with KON-3005",
                         "SYNC ./data/kontor.db by kontor-store-ch: stops with KON-3500",
                         "SYNC ./backup/data by kontor-store-ho: goes on after a refusal with KON-3006");
     }
 
-    @Test
-    void aFailureWhileAnOldStoreIsMigratedLosesNothing() throws Exception {
-        assertThat(sweep("migration"))
+    @SeededTest(1)
+    void aFailureWhileAnOldStoreIsMigratedLosesNothing(long seed) throws Exception {
+        assertThat(sweep("migration", seed))
                 .contains("SYNC ./data/kontor.db-wal by java: the start is refused with KON-3005");
     }
 
-    @Test
-    void largeSortsSpillIntoTheDataFolderAndCanBeRepeatedWhenThatFails() throws Exception {
-        assertThat(sweep("sorting")).isNotEmpty().allMatch(line -> line.contains("/data/etilqs_"));
+    @SeededTest(1)
+    void largeSortsSpillIntoTheDataFolderAndCanBeRepeatedWhenThatFails(long seed) throws Exception {
+        assertThat(sweep("sorting", seed)).isNotEmpty().allMatch(line -> line.contains("/data/etilqs_"));
     }
 
-    @Test
-    void aFailureOfTheKeyFolderLosesNoKeyAndSparesNoneOfAForgottenPerson() throws Exception {
-        assertThat(sweep("keys"))
+    @SeededTest(1)
+    void aFailureOfTheKeyFolderLosesNoKeyAndSparesNoneOfAForgottenPerson(long seed) throws Exception {
+        assertThat(sweep("keys", seed))
                 .anyMatch(line ->
                         line.matches("SYNC ./secrets/keys/.*\\.key\\..* by ForkJoin.*: goes on after a refusal .*"));
     }
 
     /** Returns a line for each trial: the call that has failed, its file and thread, and the outcome. */
-    private List<String> sweep(String workload) throws Exception {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-        LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
+    private List<String> sweep(String workload, long seed) throws Exception {
         var output = folder.resolve("output");
         var builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -34,6 +34,7 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.Indexed;
 import kontor.sdk.Unique;
+import kontor.seeds.SeededTest;
 import kontor.store.embedded.backup.EmbeddedBackup;
 import kontor.store.place.Places;
 import kontor.store.spi.Diagnosis;
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Everything that changes a store reaches its backup, whatever happens to the place. */
 final class ContinuousBackupTest {
@@ -215,10 +215,8 @@ final class ContinuousBackupTest {
     }
 
     /** A write fails before or after it takes effect, which is also what a crash between any two of them leaves. */
-    @Test
-    void whicheverWritesToThePlaceFailTheBackupIsWholeAtEveryStep() throws Exception {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-        LoggerFactory.getLogger(getClass()).info("seed {} (set -Dkontor.seed to repeat)", seed);
+    @SeededTest(1)
+    void whicheverWritesToThePlaceFailTheBackupIsWholeAtEveryStep(long seed) throws Exception {
         var random = new Random(seed);
         var faults = new ArrayList<String>();
         site.upkeep = Duration.ofMillis(5);

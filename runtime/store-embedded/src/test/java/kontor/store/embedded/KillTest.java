@@ -15,24 +15,19 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityState;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A writing process is killed repeatedly: every acknowledged write survives, and no write is partial. */
 @Tag("slow")
 final class KillTest {
-    private static final Logger LOG = LoggerFactory.getLogger(KillTest.class);
     private static final int ROUNDS = 4;
     private final Map<String, Long> entities = new HashMap<>();
     private final Map<Integer, Long> shards = new HashMap<>();
 
-    @Test
-    void acknowledgedWritesSurviveSigkill(@TempDir Path folder) throws Exception {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-        LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
+    @SeededTest(1)
+    void acknowledgedWritesSurviveSigkill(long seed, @TempDir Path folder) throws Exception {
         var random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {
             kill(folder, random.nextLong(), 50 + random.nextInt(4000));

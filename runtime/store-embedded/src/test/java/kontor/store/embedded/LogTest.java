@@ -18,34 +18,28 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.port.Meters;
+import kontor.seeds.SeededTest;
 import kontor.store.embedded.log.LogFile;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.journal.PlainJournal;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Every write that the log has acknowledged survives a power cut, is in a backup, and is visible to every read. */
 @Tag("when-store-changes")
 final class LogTest {
-    private static final Logger LOG = LoggerFactory.getLogger(LogTest.class);
     private static final String LOG_FILE = "kontor.db-log";
 
     private final FaultyDisk disk = new FaultyDisk();
     private final Path folder;
     private final Path live;
     private final EmbeddedStore store;
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-    private final Random random = new Random(seed);
+    private final Random random = new Random(1);
     private volatile EntityState acknowledged = EntityState.NONE;
 
     LogTest(@TempDir Path folder) {
-        LOG.info("seed {} (set -Dkontor.seed to repeat)", seed);
         this.folder = folder;
         this.live = folder.resolve("live");
         this.store = EmbeddedStore.open(live, List.of(THING), SHARDS, Settings.standard(), Meters.NONE, disk::over);
@@ -108,8 +102,9 @@ final class LogTest {
         }
     }
 
-    @Test
-    void aPowerCutLosesNothingThatWasAcknowledged() {
+    @SeededTest(1)
+    void aPowerCutLosesNothingThatWasAcknowledged(long seed) {
+        random.setSeed(seed);
         var cuts = new ConcurrentHashMap<Path, Long>();
         disk.beforeSync = () -> {
             if (random.nextInt(15) == 0) {
@@ -138,16 +133,17 @@ final class LogTest {
         assertThat(version(copy)).isEqualTo(10);
     }
 
-    @Test
-    void aTornLastEntryIsDropped() throws IOException {
+    @SeededTest(1)
+    void aTornLastEntryIsDropped(long seed) throws IOException {
+        random.setSeed(seed);
         var copy = crashed();
         alter(copy, 10);
         assertThat(version(copy)).isEqualTo(9);
     }
 
-    @RepeatedTest(5)
-    void anAlteredEntryStopsStartAndBackupUnlessTheLossIsAccepted(RepetitionInfo repetition) throws IOException {
-        random.setSeed(seed + repetition.getCurrentRepetition());
+    @SeededTest({1, 2, 3, 4, 5})
+    void anAlteredEntryStopsStartAndBackupUnlessTheLossIsAccepted(long seed) throws IOException {
+        random.setSeed(seed);
         var copy = crashed();
         int place = random.nextInt(1, 10);
         int begin = alter(copy, place);

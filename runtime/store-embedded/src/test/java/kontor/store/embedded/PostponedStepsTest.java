@@ -26,10 +26,9 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.seeds.SeededTest;
 import kontor.store.embedded.sqlite.SqlConnection;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,9 +141,9 @@ final class PostponedStepsTest {
         return new SqlConnection(DriverManager.getConnection("jdbc:sqlite:" + live.resolve("kontor.db")));
     }
 
-    @RepeatedTest(5)
-    void randomRunsHaveAllTheirStepsAfterRollbacksAndAfterACrash(RepetitionInfo repetition) throws IOException {
-        var random = new Random(repetition.getCurrentRepetition());
+    @SeededTest({1, 2, 3, 4, 5})
+    void randomRunsHaveAllTheirStepsAfterRollbacksAndAfterACrash(long seed) throws IOException {
+        var random = new Random(seed);
         var crashed = copy(folder.resolve("crashed"), "kontor.db", "kontor.db-wal");
         start();
         for (int i = 0; i < 300; i++) {

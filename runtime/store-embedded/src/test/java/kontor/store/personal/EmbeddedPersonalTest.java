@@ -17,6 +17,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
+import kontor.seeds.SeededTest;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.store.journal.JournalStore;
@@ -137,9 +138,8 @@ final class EmbeddedPersonalTest extends Guests {
         }
     }
 
-    @Test
-    void anyValueComesBackAndAnAlteredOneIsRefused() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void anyValueComesBackAndAnAlteredOneIsRefused(long seed) {
         var random = new Random(seed);
         try (var store = node(open())) {
             var keys = new KeyCache(settings(), store.plain(), false, true, null);

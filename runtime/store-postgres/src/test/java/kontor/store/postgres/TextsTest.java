@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Random;
 import kontor.kernel.where.RowOrder;
-import org.junit.jupiter.api.Test;
+import kontor.seeds.SeededTest;
 
 final class TextsTest {
     private static final int[] POINTS = {0, 1, 2, 3, 4, 'a', 0xd7fe, 0xd7ff, 0xd800, 0xdbff, 0xe000, 0xffff, 0x1f600};
@@ -18,9 +18,8 @@ final class TextsTest {
         return text.toString();
     }
 
-    @Test
-    void escapedTextIsValidAndKeepsItsOrderAndItsParts() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void escapedTextIsValidAndKeepsItsOrderAndItsParts(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             var a = some(random, 5);

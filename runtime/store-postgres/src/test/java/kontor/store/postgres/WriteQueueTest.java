@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.RowWrite;
 import kontor.kernel.shard.ShardRecord;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,9 +97,9 @@ final class WriteQueueTest {
         assertThat(poll()).isNull();
     }
 
-    @Test
-    void randomWritesOfAShardAreTakenInOrderAndNeverByTwoRoundsAtOnce() {
-        var random = new Random(53);
+    @SeededTest(53)
+    void randomWritesOfAShardAreTakenInOrderAndNeverByTwoRoundsAtOnce(long seed) {
+        var random = new Random(seed);
         var open = new ArrayList<WriteQueue.Round>();
         var lastTaken = new long[8];
         long number = 0;

@@ -11,14 +11,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.store.cut.SimulatedCluster.Node;
 import org.junit.jupiter.api.Test;
 
 class CutTest {
-    private static final int SEEDS = Integer.getInteger("kontor.seeds", 400);
+    private static final int SEEDS = 400;
 
     private final List<String> notices = new ArrayList<>();
     private SimulatedCluster cluster = new SimulatedCluster(1, 3);
@@ -95,9 +98,11 @@ class CutTest {
     }
 
     @Test
+    @Simulator
     void whateverFailsACopyThatCountsIsTheStoreAtOneInstant() {
-        int made = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        var seeds = Seeds.first(SEEDS);
+        var made = new AtomicInteger();
+        seeds.forEach(seed -> {
             cluster = new SimulatedCluster(seed, 3);
             slowestRead = 1 + cluster.random.nextInt(120);
             for (int i = cluster.random.nextInt(4); i > 0; i--) {
@@ -105,16 +110,16 @@ class CutTest {
             }
             try {
                 backUp();
-                made++;
+                made.incrementAndGet();
             } catch (KontorException e) {
-                assertThat(e.code()).as("seed " + seed).isEqualTo(Code.NO_CONSISTENT_CUT.id());
-            } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed, e);
+                assertThat(e.code()).isEqualTo(Code.NO_CONSISTENT_CUT.id());
             }
-            assertThat(cluster.longestWait).as("seed " + seed).isLessThanOrEqualTo(8_000);
+            assertThat(cluster.longestWait).isLessThanOrEqualTo(8_000);
+        });
+        if (Seeds.areFixed()) {
+            assertThat(made).as("most faults only delay a backup").hasValueGreaterThan(seeds.count() * 3 / 4);
+            assertThat(notices).anyMatch(notice -> notice.contains("changed its owner"));
         }
-        assertThat(made).as("most faults only delay a backup").isGreaterThan(SEEDS * 3 / 4);
-        assertThat(notices).anyMatch(notice -> notice.contains("changed its owner"));
     }
 
     private void fault() {

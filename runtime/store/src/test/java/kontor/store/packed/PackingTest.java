@@ -14,6 +14,7 @@ import kontor.kernel.message.Cause;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.message.TransactionLink;
 import kontor.kernel.run.StepRecord;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -23,8 +24,7 @@ final class PackingTest {
             List.of("", "0a", "F0", "7", "-", "ü", "🌍", "\ud83c", "\udf0d", "\0", "r1masj242s", "{\"kind\":\"done\"");
     private static final String TRACE = "00-01d75a7b31b9daa105d8d6e502096475-0cf391ee08c223c0-01";
 
-    private final long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
-    private final Random random = new Random(seed);
+    private final Random random = new Random(1);
     private final Deflation deflation = new Deflation();
 
     private String text() {
@@ -52,8 +52,9 @@ final class PackingTest {
         return bytes;
     }
 
-    @Test
-    void anyCauseIsReadAsItWasWritten() {
+    @SeededTest(1)
+    void anyCauseIsReadAsItWasWritten(long seed) {
+        random.setSeed(seed);
         for (int round = 0; round < 2_000; round++) {
             var known = text();
             var cause = new Cause(
@@ -75,8 +76,9 @@ final class PackingTest {
         }
     }
 
-    @Test
-    void anyStepIsReadAsItWasWritten() {
+    @SeededTest(1)
+    void anyStepIsReadAsItWasWritten(long seed) {
+        random.setSeed(seed);
         for (int round = 0; round < 2_000; round++) {
             var ended = random.nextBoolean() ? null : time();
             var step = new StepText(
@@ -120,8 +122,9 @@ final class PackingTest {
         assertThat(StepRecord.class.getRecordComponents()).hasSize(9);
     }
 
-    @Test
-    void anyValueIsInflatedAsItWasGiven() {
+    @SeededTest(1)
+    void anyValueIsInflatedAsItWasGiven(long seed) {
+        random.setSeed(seed);
         for (int round = 0; round < 300; round++) {
             var base = noise(random.nextInt(3) * random.nextInt(20_000));
             var value =

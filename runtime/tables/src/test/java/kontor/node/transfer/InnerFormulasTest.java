@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.util.SplittableRandom;
 import kontor.kernel.model.Json;
 import kontor.node.transfer.CsvExport.Form;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,9 +46,8 @@ class InnerFormulasTest {
         assertThat(InnerFormulas.plain(text)).isEqualTo(text);
     }
 
-    @Test
-    void anyTextIsRestored() {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void anyTextIsRestored(long seed) {
         var random = new SplittableRandom(seed);
         var signs = ",;\t|\n \"''=+-@(1.a";
         for (int i = 0; i < 20_000; i++) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
 class ListCellTest {
@@ -16,9 +17,9 @@ class ListCellTest {
                 .containsExactly("5\" pipe", "\"Ace\" tools", "\"open");
     }
 
-    @Test
-    void anyElementsComeBackFromTheirQuotedForm() {
-        var random = new Random(49);
+    @SeededTest(49)
+    void anyElementsComeBackFromTheirQuotedForm(long seed) {
+        var random = new Random(seed);
         for (int round = 0; round < 2_000; round++) {
             var elements = Stream.generate(() -> random.ints(1 + random.nextInt(5), 0, 6)
                             .mapToObj(i -> "a\",; 1".substring(i, i + 1))

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import kontor.seeds.SeededTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,9 +96,9 @@ class NumberParserTest {
         }
     }
 
-    @Test
-    void aNumberMeansTheSameWithAndWithoutAnExponentOfZero() {
-        var random = new Random(53);
+    @SeededTest(53)
+    void aNumberMeansTheSameWithAndWithoutAnExponentOfZero(long seed) {
+        var random = new Random(seed);
         for (int i = 0; i < 5_000; i++) {
             char mark = random.nextBoolean() ? '.' : ',';
             var decimals = Integer.toString(random.nextInt(1_000, 2_000)).substring(random.nextInt(1, 4));

@@ -6,18 +6,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
+import java.util.concurrent.atomic.AtomicInteger;
 import kontor.sdk.KontorException;
+import kontor.seeds.Seeded;
+import kontor.seeds.Seeds;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A table in any dialect comes back with its values, or with a refusal that names the line; never with other values. */
 class RandomTablesTest {
-    private static final int SEEDS = Integer.getInteger("kontor.seeds", 200);
-    private static final long FIRST = Long.getLong("kontor.seed", 1);
+    private static final int SEEDS = 200;
 
     @TempDir
     private Path folder = Path.of("");
@@ -39,8 +39,8 @@ class RandomTablesTest {
         }
     }
 
-    private static List<Case> cases() {
-        return LongStream.range(FIRST, FIRST + SEEDS).mapToObj(Case::of).toList();
+    private static Seeds seeds() {
+        return Seeds.from(1, SEEDS);
     }
 
     private ImportFile open(byte[] bytes, ImportOptions options) throws IOException {
@@ -59,20 +59,24 @@ class RandomTablesTest {
     }
 
     @Test
-    void withAllOptionsEveryRowComesBack() throws IOException {
-        for (var one : cases()) {
+    @Seeded
+    void withAllOptionsEveryRowComesBack() {
+        seeds().forEach(seed -> {
+            var one = Case.of(seed);
             var outcome = one.table.compare(open(one.bytes(), one.dialect.allOptions()));
             assertThat(outcome.wrong()).as("%s", one).isEmpty();
             assertThat(outcome.missing())
                     .as("%s refused %s", one, outcome.refused())
                     .isEmpty();
-        }
+        });
     }
 
     @Test
-    void withoutOptionsNoRowComesWithOtherValuesOrVanishes() throws IOException {
-        int whole = 0;
-        for (var one : cases()) {
+    @Seeded
+    void withoutOptionsNoRowComesWithOtherValuesOrVanishes() {
+        var whole = new AtomicInteger();
+        seeds().forEach(seed -> {
+            var one = Case.of(seed);
             var file = openOrRefusedWithALine(one, one.bytes(), one.dialect.fewestOptions());
             if (file != null) {
                 var outcome = one.table.compare(file);
@@ -85,10 +89,12 @@ class RandomTablesTest {
                 assertThat(outcome.refused())
                         .as("%s", one)
                         .hasSizeGreaterThanOrEqualTo(outcome.missing().size());
-                whole += outcome.refused().isEmpty() ? 1 : 0;
+                whole.addAndGet(outcome.refused().isEmpty() ? 1 : 0);
             }
+        });
+        if (Seeds.areFixed()) {
+            assertThat(whole).as("files that need no question").hasValueGreaterThan(seeds().count() / 3);
         }
-        assertThat(whole).as("files that need no question").isGreaterThan(SEEDS / 3);
     }
 
     private static boolean isNotedGuess(Case one, ImportFile file) {
@@ -104,8 +110,10 @@ class RandomTablesTest {
     }
 
     @Test
-    void aFileThatIsCutOffGivesNoOtherValuesWithoutAWord() throws IOException {
-        for (var one : cases()) {
+    @Seeded
+    void aFileThatIsCutOffGivesNoOtherValuesWithoutAWord() {
+        seeds().forEach(seed -> {
+            var one = Case.of(seed);
             var bytes = one.bytes();
             var cut = Arrays.copyOf(bytes, bytes.length - one.random.nextInt(1, 40));
             var file = openOrRefusedWithALine(one, cut, one.dialect.allOptions());
@@ -118,6 +126,6 @@ class RandomTablesTest {
                         .anyMatch(note ->
                                 note.text().startsWith(wrong.getFirst().split(" came", 2)[0] + " has no line end"));
             }
-        }
+        });
     }
 }

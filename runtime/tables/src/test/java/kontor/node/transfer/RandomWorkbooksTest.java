@@ -12,14 +12,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import kontor.seeds.Seeded;
+import kontor.seeds.Seeds;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A table in a workbook of any making comes back with its values, or with a refusal that names the row. */
 class RandomWorkbooksTest {
-    private static final int SEEDS = Integer.getInteger("kontor.seeds", 100);
-    private static final long FIRST = Long.getLong("kontor.seed", 1);
+    private static final int SEEDS = 100;
 
     private static final List<String> FAULTS =
             List.of("<c t=\"e\"><v>#REF!</v></c>", "<c><f>A1</f></c>", "<c><v>1.23456789012345E+18</v></c>");
@@ -113,20 +114,22 @@ class RandomWorkbooksTest {
     }
 
     @Test
-    void withoutAnyOptionEveryRowComesBack() throws IOException {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+    @Seeded
+    void withoutAnyOptionEveryRowComesBack() {
+        Seeds.from(1, SEEDS).forEach(seed -> {
             var random = new SplittableRandom(seed);
             var outcome = outcome(RandomTable.next(random), random, -1);
             assertThat(outcome.wrong()).as("seed %d", seed).isEmpty();
             assertThat(outcome.missing())
                     .as("seed %d: %s", seed, outcome.refused())
                     .isEmpty();
-        }
+        });
     }
 
     @Test
-    void aCellWithoutAValueCostsOnlyItsRow() throws IOException {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+    @Seeded
+    void aCellWithoutAValueCostsOnlyItsRow() {
+        Seeds.from(1, SEEDS).forEach(seed -> {
             var random = new SplittableRandom(seed);
             var table = RandomTable.next(random);
             var line = any(
@@ -138,6 +141,6 @@ class RandomWorkbooksTest {
             assertThat(outcome.refused())
                     .as("seed %d", seed)
                     .anyMatch(refusal -> refusal.matches("sheet 'Data', row (\\d+): \\S+ \\([A-Z]\\1\\): .+"));
-        }
+        });
     }
 }

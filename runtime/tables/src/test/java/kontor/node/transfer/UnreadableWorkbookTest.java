@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
 import kontor.sdk.KontorException;
+import kontor.seeds.SeededTest;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,9 +61,8 @@ class UnreadableWorkbookTest {
         assertThat(refusal()).contains("KON-1930", cause);
     }
 
-    @Test
-    void aFileThatIsCutOrChangedAnywhereIsRefusedOrReadAsItWas() throws IOException {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void aFileThatIsCutOrChangedAnywhereIsRefusedOrReadAsItWas(long seed) throws IOException {
         var random = new SplittableRandom(seed);
         var whole = Files.readAllBytes(patients("").write(file));
         for (int i = 0; i < 100; i++) {

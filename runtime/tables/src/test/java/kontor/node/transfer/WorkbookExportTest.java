@@ -20,6 +20,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Shapes;
 import kontor.node.transfer.words.Patient;
 import kontor.node.workbook.SheetWriter;
+import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,9 +72,8 @@ class WorkbookExportTest {
         }
     }
 
-    @Test
-    void anyRowsComeBackAsTheyWere() throws IOException {
-        long seed = System.nanoTime();
+    @SeededTest(1)
+    void anyRowsComeBackAsTheyWere(long seed) throws IOException {
         var patients = new Patients(new SplittableRandom(seed));
         comeBack(IntStream.range(0, 500).mapToObj(i -> patients.next("p-" + i)).toList(), "seed " + seed);
         assertThat(sheet()).doesNotContain("<f>");

@@ -22,6 +22,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Aggregates over rows: counts, sums, minima and maxima, in total or by group. */
@@ -153,8 +154,9 @@ public interface AggregateContract extends StoreUnderTest {
 
     /** Compares random aggregates of random rows with a naive computation. */
     @Test
+    @Tag("seeded")
     default void anyFigureIsWhatAddingUpOneByOneComesTo() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+        long seed = ContractSeed.givenOr(1);
         var chance = new Random(seed);
         var random = new ThingsAndFilters(chance);
         var rows = new HashMap<String, EntityState>();

@@ -22,6 +22,7 @@ import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Semantic search: among the rows that match a filter, those nearest to a vector. */
@@ -185,8 +186,9 @@ public interface MeaningContract extends StoreUnderTest {
 
     /** For random filters and rows, a search finds the nearest matching rows. */
     @Test
+    @Tag("seeded")
     default void anySearchFindsTheNearestOfThoseThatMatch() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+        long seed = ContractSeed.givenOr(1);
         var chance = new Random(seed);
         var random = new ThingsAndFilters(chance);
         var rows = new HashMap<String, Meant>();

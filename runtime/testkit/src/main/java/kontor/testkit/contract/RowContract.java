@@ -19,6 +19,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Row queries: filtering, sorting and paging. */
@@ -222,8 +223,9 @@ public interface RowContract extends StoreUnderTest {
 
     /** For random filters, sorts and rows, the store agrees with the kernel's matching. */
     @Test
+    @Tag("seeded")
     default void anyQueryMeansWhatTheKernelSays() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+        long seed = ContractSeed.givenOr(1);
         var random = new ThingsAndFilters(new Random(seed));
         var expected = new TreeMap<String, EntityState>();
         var writes = new ArrayList<CompletionStage<Void>>();

@@ -24,7 +24,7 @@ public interface StoreUnderTest {
     /** The store of this test, empty at its start, with the nouns of {@link StoreFixtures}. */
     Store store();
 
-    /** Returns the number of random queries in a property test. A slow store may use fewer; each build has a new seed. */
+    /** Returns the number of random queries in a property test. A slow store may use fewer. {@code -Dkontor.seed=42} draws other queries. */
     default int samples(int usual) {
         return usual;
     }

@@ -23,6 +23,7 @@ import kontor.kernel.where.WaitAddress;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.WaitQueries.Match;
 import kontor.kernel.where.Wanted;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages find their waits by address, and many waits find their messages in one pass. */
@@ -139,8 +140,9 @@ public interface WaitContract extends StoreUnderTest {
 
     /** The waits and the messages are those of two releases, between which a noun, fields and constants were renamed. */
     @Test
+    @Tag("seeded")
     default void anAddressNeverHidesAWaitFromAMessageThatEndsIt() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+        long seed = ContractSeed.givenOr(1);
         var parcels = new Parcels(new Random(seed));
         var messages =
                 IntStream.range(0, samples(150)).mapToObj(parcels::message).toList();

@@ -10,8 +10,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import kontor.kernel.port.Write;
 import kontor.sdk.KontorException;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
 import kontor.store.cassandra.log.UnreliableLog.Client;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -152,22 +155,26 @@ final class ShardLogTest {
     }
 
     @Test
+    @Simulator
     void acknowledgedWritesCountOnceAndTheRowsMatchTheLog() {
-        int acknowledged = 0;
-        int fenced = 0;
-        for (long seed = 0; seed < HISTORIES; seed++) {
+        var seeds = Seeds.first(HISTORIES);
+        var acknowledged = new AtomicInteger();
+        var fenced = new AtomicInteger();
+        seeds.forEach(seed -> {
             var history = new History(seed);
             for (int i = 0; i < STEPS; i++) {
                 history.step();
             }
             history.end();
             check(history, seed);
-            acknowledged += history.acknowledged.size();
-            fenced += history.next - 1 - history.acknowledged.size();
+            acknowledged.addAndGet(history.acknowledged.size());
+            fenced.addAndGet(history.next - 1 - history.acknowledged.size());
+        });
+        if (Seeds.areFixed()) {
+            // The histories prove something only if both cases occur.
+            assertThat(acknowledged).hasValueGreaterThan(seeds.count() * 5);
+            assertThat(fenced).hasValueGreaterThan(seeds.count());
         }
-        // The histories prove something only if both cases occur.
-        assertThat(acknowledged).isGreaterThan(HISTORIES * 5);
-        assertThat(fenced).isGreaterThan(HISTORIES);
     }
 
     private static void check(History history, long seed) {

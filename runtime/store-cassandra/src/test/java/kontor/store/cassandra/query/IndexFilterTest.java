@@ -16,6 +16,7 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
+import kontor.seeds.SeededTest;
 import kontor.store.cassandra.entity.FieldKey;
 import kontor.store.cassandra.entity.NounTable;
 import kontor.store.cassandra.entity.NounTables;
@@ -199,9 +200,8 @@ class IndexFilterTest {
     }
 
     /** The index filter never omits a matching row, and is exact whenever it claims to be. */
-    @Test
-    void theIndexFilterFindsEveryMatchingRow() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void theIndexFilterFindsEveryMatchingRow(long seed) {
         var random = new Random(seed);
         var operators = List.of(Operator.EQ, Operator.GT, Operator.GTE, Operator.LT, Operator.LTE);
         for (int i = 0; i < 20_000; i++) {

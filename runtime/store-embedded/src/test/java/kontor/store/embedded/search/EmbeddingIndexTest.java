@@ -29,6 +29,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.port.Vectors;
 import kontor.kernel.where.Filter;
+import kontor.seeds.SeededTest;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.testkit.contract.StoreFixtures;
@@ -147,9 +148,8 @@ final class EmbeddingIndexTest {
         }
     }
 
-    @Test
-    void aMatrixKeepsEachRowsVectorThroughPutsAndRemovals() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void aMatrixKeepsEachRowsVectorThroughPutsAndRemovals(long seed) {
         var random = new Random(seed);
         var matrix = new VectorMatrix(3);
         Map<Long, float[]> expected = new HashMap<>();
@@ -208,9 +208,8 @@ final class EmbeddingIndexTest {
     }
 
     /** Writes, refused writes and deletes continue during the first search, which loads the vectors, and during later ones. */
-    @Test
-    void searchesDuringWritesEndWithTheStoredVectors() {
-        long seed = Long.getLong("kontor.seed", Long.getLong("kontor.default-seed", System.nanoTime()));
+    @SeededTest(1)
+    void searchesDuringWritesEndWithTheStoredVectors(long seed) {
         var random = new Random(seed);
         var states = new HashMap<String, EntityState>();
         var vectors = new HashMap<String, float[]>();

@@ -1,0 +1,103 @@
+package kontor.style;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A random test plays the same seeds in every build, and {@code ./kontor test --explore} finds it and can give it others. */
+class SeedRulesTest {
+    private static final Path ROOT = Path.of("../..");
+
+    private static final Pattern TEST_SOURCE =
+            Pattern.compile("[^/]+/[^/]+/src/test/java/.*|runtime/(testkit|store-contract)/src/main/java/.*");
+
+    /** These implement or check the mechanism. */
+    private static final Pattern EXEMPT =
+            Pattern.compile("runtime/(seeds|test-runner)/.*|.*/(ContractSeed|SeedRulesTest)\\.java");
+
+    /** These start several processes, which takes too long for exploration. */
+    private static final Pattern UNEXPLORED = Pattern.compile("runtime/dist/.*|.*/CassandraRingTest\\.java");
+
+    private static final Pattern PROPERTY = Pattern.compile("\"kontor\\.(default-)?seeds?\"");
+    private static final Pattern USE = Pattern.compile("\\b(Seeds\\.(first|from|of|one)|ContractSeed\\.givenOr)\\(");
+    private static final Pattern STATIC_USE = Pattern.compile("\\bstatic [^;={(]*=[^;]*" + USE.pattern());
+    private static final Pattern TEST = Pattern.compile("@(Parameterized|Repeated)?Test(Factory)?\\b");
+    private static final Pattern TAG =
+            Pattern.compile("@(kontor\\.seeds\\.)?(Seeded|SeededTest|Simulator)\\b|@Tag\\(\"seeded\"\\)");
+
+    /** The sources are formatted, so this ends each member of a top-level class. */
+    private static final Pattern END_OF_MEMBER = Pattern.compile("\n    }\n");
+
+    private static List<String> findings(String path, String text) {
+        var found = new ArrayList<String>();
+        if (PROPERTY.matcher(text).find()) {
+            found.add(path + " reads a seed property itself: use @SeededTest or Seeds, of runtime/seeds");
+        }
+        if (STATIC_USE.matcher(text).find()) {
+            found.add(path + " keeps a seed in a static field, where exploration cannot change it: read it in the test");
+        }
+        var parts = Stream.concat(Stream.of(text), END_OF_MEMBER.splitAsStream(text));
+        if (!UNEXPLORED.matcher(path).matches() && parts.anyMatch(SeedRulesTest::lacksTag)) {
+            found.add(path + " has a test with seeds that exploration cannot find: add @Seeded or @Simulator to it");
+        }
+        return found;
+    }
+
+    private static boolean lacksTag(String code) {
+        return USE.matcher(code).find()
+                && TEST.matcher(code).find()
+                && !TAG.matcher(code).find();
+    }
+
+    @Test
+    void everyRandomTestCanBeExplored() throws IOException {
+        var sources = new TreeMap<String, String>();
+        for (var folder : List.of("runtime", "business-examples")) {
+            try (var modules = Files.list(ROOT.resolve(folder))) {
+                for (var module : modules.toList()) {
+                    read(module.resolve("src"), sources);
+                }
+            }
+        }
+
+        assertThat(sources.keySet()).anyMatch(path -> path.endsWith("/SimulatorTest.java"));
+        assertThat(sources.keySet().stream().flatMap(path -> findings(path, sources.get(path)).stream()))
+                .isEmpty();
+    }
+
+    private static void read(Path folder, Map<String, String> sources) throws IOException {
+        try (var files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.<Path>empty()) {
+            for (var file : files.toList()) {
+                var path = ROOT.relativize(file).toString().replace('\\', '/');
+                if (path.endsWith(".java")
+                        && TEST_SOURCE.matcher(path).matches()
+                        && !EXEMPT.matcher(path).matches()) {
+                    sources.put(path, Files.readString(file));
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "long seed = Long.getLong(\"kontor.seed\", 1);",
+                "static final Random RANDOM = new Random(Seeds.one(1));",
+                "long seed() { return Seeds.one(1);\n    }\n @Test void a() { seed(); }",
+                "@Test @Seeded void a() { Seeds.first(2);\n    }\n @Test void b() { Seeds.first(2); }"
+            })
+    void aTestThatExplorationWouldMissIsFound(String code) {
+        assertThat(findings("runtime/kernel/NewTest.java", code)).hasSize(1);
+    }
+}
