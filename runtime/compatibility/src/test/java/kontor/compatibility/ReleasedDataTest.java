@@ -36,8 +36,11 @@ class ReleasedDataTest {
     void aNodeStartsWithTheConfigurationFileAndTheDataFolderOfAReleaseAndLosesNothing(String release) throws Exception {
         var store = new ReleasedStore(release, "embedded");
         store.unpackData(folder);
+        var upgrade = new Upgrade(store, folder, "");
 
-        new Upgrade(store, folder, "").assertNothingIsLost();
+        upgrade.useCopyAsProduction();
+
+        upgrade.assertNothingIsLost();
     }
 
     @ParameterizedTest
@@ -53,7 +56,6 @@ class ReleasedDataTest {
     @Test
     void theComparisonNamesWhatANodeLacksOrAnswersDifferently() throws Exception {
         var store = new ReleasedStore("cd435e9", "embedded");
-        store.unpackData(folder);
         var recorded = store.answers();
         var run = recorded.sleepingRuns().getFirst();
         recorded.json().withObject("/entities/Card~1c1/state").put("points", 7).put("colour", "red");
@@ -61,13 +63,12 @@ class ReleasedDataTest {
         recorded.json().withObject("/runs/" + run).put("state", "waiting");
         recorded.json().withObject("/events").putObject("lost");
 
-        new Upgrade(store, folder, "")
-                .withNode(node -> assertThat(recorded.lostIn(Answers.of(node)))
+        assertThat(recorded.lostIn(store.answers()))
                         .containsExactlyInAnyOrder(
                                 "entities.Card/c1.state.points was 7 and is 0",
                                 "entities.Card/c1.state.colour is gone",
                                 "histories.Card/c1 had 2 items and has 1",
                                 "runs." + run + ".state was \"waiting\" and is \"sleeping\"",
-                                "events.lost is gone"));
+                                "events.lost is gone");
     }
 }

@@ -46,8 +46,11 @@ class ReleasedPostgresTest {
         var database = server.newDatabase();
         store.unpackData(folder);
         load(database, Files.readString(folder.resolve("dump.sql")));
+        var upgrade = upgrade(store, database);
 
-        upgrade(store, database).assertNothingIsLost();
+        upgrade.useCopyAsProduction();
+
+        upgrade.assertNothingIsLost();
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import kontor.kernel.model.Json;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ import org.tukaani.xz.XZInputStream;
  * @param kind {@code embedded}, {@code postgres} or {@code cassandra}
  */
 record ReleasedStore(String release, String kind) {
+    private static final Set<String> BEFORE_OWNERSHIP = Set.of("fae7243", "1aa8919", "cd435e9");
+
     /** Returns the stores of a kind, of all releases that had that kind. */
     static List<ReleasedStore> all(String kind) throws IOException {
         return Libraries.releases().stream()
@@ -39,6 +42,11 @@ record ReleasedStore(String release, String kind) {
 
     private Path backup() {
         return file(kind + "-backup.tar.xz");
+    }
+
+    /** Whether the release recorded where its store belongs, so that a copy can be recognized. */
+    boolean knowsItsPlace() {
+        return !BEFORE_OWNERSHIP.contains(release);
     }
 
     /** Returns the time at which the answers were recorded. */

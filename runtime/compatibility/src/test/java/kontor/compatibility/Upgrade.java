@@ -10,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import kontor.node.Businesses;
 import kontor.node.KontorNode;
 import kontor.node.cli.Commands;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.config.NodeConfig;
+import kontor.node.restore.Copies;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -26,6 +27,9 @@ final class Upgrade {
 
     /** The releases erased this person's data while a run about the person was asleep. That run must be refused. */
     private static final String FORGOTTEN_MEMBER = "m5";
+
+    /** This rule sleeps after a transaction, and then refuses, so that the transaction is undone. */
+    private static final String LOAN = "Treasury.lend";
 
     // Pruning follows the system's clock, for which the released messages grow older every day.
     private static final String SETTINGS = """
@@ -60,6 +64,23 @@ final class Upgrade {
         }
     }
 
+    /** Asserts that an unpacked folder or dump is recognized as a copy, and declares it. The data of early releases needs neither. */
+    void useCopyAsProduction() throws IOException {
+        if (!store.knowsItsPlace()) {
+            return;
+        }
+        var config = NodeConfig.load(conf, Map.of());
+        try (var _ = new ShiftedClock(store.taken())) {
+            try (var copy = config.store().asItIs(config.site())) {
+                assertThat(new Copies(copy, config.data(), _ -> {}).evidence())
+                        .as("the evidence that %s is a copy", store)
+                        .isNotNull();
+            }
+            kontor("use-as", "production", "--conf", conf.toString());
+            kontor("resume", "--conf", conf.toString());
+        }
+    }
+
     private static void kontor(String... arguments) {
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);
@@ -70,35 +91,52 @@ final class Upgrade {
         assertThat(exit).as(printed::toString).isZero();
     }
 
-    /** Runs a node at the time of the recorded answers. On a later day, sleeping runs and schedules would change the data. */
-    void withNode(Consumer<NodeClient> test) throws IOException, InterruptedException {
+    /**
+     * Asserts that a node gives all recorded answers, serves the stored files, and finishes the runs that the release left asleep. The node
+     * runs at the time of those answers. On a later day, sleeping runs and schedules would change the data.
+     */
+    void assertNothingIsLost() throws IOException, InterruptedException {
+        var recorded = store.answers();
         var config = NodeConfig.load(conf, Map.of()).withPort(0);
         try (var _ = new ShiftedClock(store.taken());
                 var node = KontorNode.start(config, Businesses.load(store.businesses()));
                 var client = new NodeClient(node.url(), null, PATIENCE)) {
-            assertStoredKeyWorks(node.url());
-            test.accept(client);
+            assertStoredKeyWorks(node.url(), recorded);
+            assertThat(recorded.lostIn(Answers.of(client))).isEmpty();
+            assertFiles(client, recorded.json().get("entities").path("Card/c1").path("state"));
+            finishSleepingRuns(client, recorded);
         }
     }
 
-    private void assertStoredKeyWorks(String url) throws IOException {
-        if (store.key() != null) {
-            try (var desk = new NodeClient(url, store.key(), PATIENCE)) {
-                assertThat(desk.get(ApiPath.of("auth", "me")).toString()).contains("desk", "read:Member");
+    private void assertStoredKeyWorks(String url, Answers recorded) throws IOException {
+        if (store.key() == null) {
+            return;
+        }
+        try (var desk = new NodeClient(url, store.key(), PATIENCE)) {
+            assertThat(desk.get(ApiPath.of("auth", "me")).toString()).contains("desk", "read:Member");
+            if (hasPurses(recorded)) {
+                assertThat(purses(desk)).as("what the policy shows to the key's claim").isEqualTo(Map.of("p1", 35));
             }
         }
     }
 
-    /** Asserts that a node gives all recorded answers, serves the stored files, and finishes the runs that the release left asleep. */
-    void assertNothingIsLost() throws IOException, InterruptedException {
-        var recorded = store.answers();
-        withNode(node -> {
-            assertThat(recorded.lostIn(Answers.of(node))).isEmpty();
-            assertFiles(node, recorded.json().get("entities").path("Card/c1").path("state"));
-            assertThat(recorded.sleepingRuns()).isNotEmpty();
-            recorded.sleepingRuns().forEach(run -> node.post(ApiPath.of("runs", run, "wake")));
-            recorded.sleepingRuns().forEach(run -> awaitEnd(node, run));
-        });
+    private static void finishSleepingRuns(NodeClient node, Answers recorded) {
+        assertThat(recorded.sleepingRuns()).isNotEmpty();
+        recorded.sleepingRuns().forEach(run -> node.post(ApiPath.of("runs", run, "wake")));
+        recorded.sleepingRuns().forEach(run -> awaitEnd(node, run));
+        if (hasPurses(recorded)) {
+            assertThat(purses(node)).as("the cents after the loan of 30 was undone").isEqualTo(Map.of("p0", 100, "p1", 5));
+        }
+    }
+
+    // Only releases with policies and transactions have purses.
+    private static boolean hasPurses(Answers recorded) {
+        return recorded.json().get("entities").has("Purse/p0");
+    }
+
+    private static Map<String, Integer> purses(NodeClient caller) {
+        var rows = caller.get(ApiPath.of("db", "Purse")).get("items").valueStream();
+        return rows.collect(Collectors.toMap(row -> row.get("id").asText(), row -> row.at("/state/cents").asInt()));
     }
 
     // Only releases that could store files have the card. Its photo is personal data, and so is encrypted.
@@ -117,6 +155,10 @@ final class Upgrade {
         while (!run.hasNonNull("endedAt") && System.nanoTime() < deadline) {
             NodeClient.pause(Duration.ofMillis(20));
             run = node.get(ApiPath.of("runs", id));
+        }
+        if (run.get("rule").asText().equals(LOAN)) {
+            assertThat(run.path("error").toString()).as("the error of %s", run).contains("the loan is due");
+            return;
         }
         var outcome = run.hasNonNull("error") ? run.at("/error/code") : run.get("state");
         boolean isForgotten = run.get("subject").asText().equals(FORGOTTEN_MEMBER);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kontor.node.Patience;
@@ -55,17 +56,21 @@ class InterfaceIT {
         try (Stream<Path> files = Files.list(RELEASED)) {
             var releases = files.filter(Files::isDirectory).sorted().toList();
             assertThat(releases)
-                    .contains(RELEASED.resolve("fae7243"), RELEASED.resolve("1aa8919"), RELEASED.resolve("cd435e9"));
+                    .map(release -> release.getFileName().toString())
+                    .contains("fae7243", "1aa8919", "cd435e9", "774a409");
             return releases;
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void nothingThatAReleaseOfferedIsGone(Path release) throws Exception {
-        var offered = release.resolve("interface.txt");
-        assertThat(check(offered))
-                .isEqualTo(new Checked(0, "all " + Files.readAllLines(offered).size() + " are there\n"));
+    // All releases share one check, because each check starts the command line and reads all sources.
+    @Test
+    void nothingThatAReleaseOfferedIsGone() throws Exception {
+        var offered = new TreeSet<String>();
+        for (var release : releases()) {
+            offered.addAll(Files.readAllLines(release.resolve("interface.txt")));
+        }
+        assertThat(check(Files.write(folder.resolve("offered.txt"), offered)))
+                .isEqualTo(new Checked(0, "all " + offered.size() + " are there\n"));
     }
 
     @ParameterizedTest
