@@ -3,72 +3,52 @@ package kontor.compatibility;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
-import japicmp.model.JApiHasAccessModifier;
+import japicmp.model.JApiConstructor;
+import japicmp.model.JApiField;
+import japicmp.model.JApiMethod;
 import japicmp.model.JApiParameter;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javassist.CtClass;
+import javassist.CtMember;
 import javassist.Modifier;
-import javassist.NotFoundException;
 
 /** Finds the changes of public and protected API after which a program no longer links or no longer compiles. */
 final class Breaks {
-    /** The packages that the releases up to 0.2.0 have declared internal, in prose. Later ones do so by annotation. */
-    private static final Pattern INTERNAL =
-            Pattern.compile("kontor\\.(store\\.embedded|store\\.cassandra|node\\.cli|ingress(?!\\.access\\.))\\.[a-z].*"
-                    + "|kontor\\.kernel\\.(archive|backend|file|guard|provision|sql)\\..*"
-                    + "|kontor\\.store\\.(archive|content|cut|files|packed|place|postgres|spi|sql)\\..*"
-                    + "|kontor\\.node\\.(guest|jars|move|restore|whatif)\\..*"
-                    + "|kontor\\.connectors\\.sql\\..*");
-
     private Breaks() {}
 
-    /** Returns a line for each such change. */
+    /** Returns a line for each such change. The older version decides what is internal, so that a later one cannot withdraw a promise. */
     static List<String> between(Libraries older, Libraries newer) {
         var options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
         options.setOldClassPath(classPath(older));
         options.setNewClassPath(classPath(newer));
+        options.getFilters().getExcludes().add(unrelated(older.surface(), newer.surface()));
         return new JarArchiveComparator(options)
                 .compare(archives(older), archives(newer)).stream()
-                        .filter(type -> type.getOldClass()
-                                .filter(Breaks::isVisible)
-                                .filter(old -> !isMarkedInternal(old))
-                                .isPresent())
-                        .filter(type ->
-                                !INTERNAL.matcher(type.getFullyQualifiedName()).matches())
+                        .filter(type -> older.surface().types().contains(type.getFullyQualifiedName()))
                         .flatMap(type -> of(type).stream())
                         .sorted()
                         .toList();
     }
 
-    // The members of an interface are public even if no other package can name the interface.
-    private static boolean isVisible(CtClass type) {
-        try {
-            var outer = type.getDeclaringClass();
-            return (Modifier.isPublic(type.getModifiers()) || Modifier.isProtected(type.getModifiers()))
-                    && (outer == null || isVisible(outer));
-        } catch (NotFoundException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    // The older version decides, so that a later one cannot withdraw a promise.
-    private static boolean isMarkedInternal(CtClass type) {
-        return Stream.of(type, type.getClassPool().getOrNull(type.getPackageName() + ".package-info"))
-                .anyMatch(marked ->
-                        marked != null && marked.hasAnnotation("org.jetbrains.annotations.ApiStatus$Internal"));
+    // Most classes are new or not promised, and comparing them would take most of the time.
+    private static ClassFilter unrelated(Surface older, Surface newer) {
+        var related = older.types().stream()
+                .flatMap(type -> Stream.concat(older.withSupertypes(type), newer.withSupertypes(type)))
+                .collect(Collectors.toSet());
+        return type -> !related.contains(type.getName());
     }
 
     private static List<JApiCmpArchive> archives(Libraries libraries) {
@@ -79,10 +59,7 @@ final class Breaks {
 
     // Without this build's own classes, which would stand in for those that a version lacks.
     private static List<String> classPath(Libraries libraries) {
-        var others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(entry -> Path.of(entry).toAbsolutePath())
-                .filter(entry -> !Libraries.places().contains(entry));
-        return Stream.concat(libraries.jars().stream(), others)
+        return Stream.concat(libraries.jars().stream(), Libraries.THIRD_PARTY.stream())
                 .map(Path::toString)
                 .toList();
     }
@@ -100,9 +77,9 @@ final class Breaks {
         }
         add(lines, name + " extends", type.getSuperclass());
         type.getInterfaces().forEach(one -> add(lines, name + " implements " + one.getFullyQualifiedName(), one));
-        visible(type.getFields()).forEach(one -> add(lines, name + "." + one.getName(), one));
-        visible(type.getConstructors()).forEach(one -> addWithParameters(lines, "new " + name, one));
-        visible(type.getMethods()).forEach(one -> {
+        promised(type.getFields(), JApiField::getOldFieldOptional).forEach(one -> add(lines, name + "." + one.getName(), one));
+        promised(type.getConstructors(), JApiConstructor::getOldConstructor).forEach(one -> addWithParameters(lines, "new " + name, one));
+        promised(type.getMethods(), JApiMethod::getOldMethod).forEach(one -> {
             addWithParameters(lines, name + "." + one.getName(), one);
             // japicmp does not see the body of a default that overrides another interface's new default.
             if (one.getNewMethod()
@@ -116,13 +93,15 @@ final class Breaks {
         return lines;
     }
 
-    /** Leaves out the members that the older version kept to its package. New ones stay: an abstract one breaks subclasses. */
-    private static <M extends JApiHasAccessModifier> Stream<M> visible(List<M> members) {
+    /** Leaves out the members that the older version kept to itself. New ones stay: an abstract one breaks subclasses. */
+    private static <M> Stream<M> promised(List<M> members, Function<M, Optional<? extends CtMember>> older) {
         return members.stream()
-                .filter(member -> member.getAccessModifier()
-                        .getOldModifier()
-                        .map(access -> access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED)
-                        .orElse(true));
+                .filter(member -> older.apply(member).map(Breaks::isPromised).orElse(true));
+    }
+
+    private static boolean isPromised(CtMember member) {
+        return (Modifier.isPublic(member.getModifiers()) || Modifier.isProtected(member.getModifiers()))
+                && !member.hasAnnotation(Surface.INTERNAL);
     }
 
     private static void addWithParameters(List<String> lines, String name, JApiBehavior behavior) {
