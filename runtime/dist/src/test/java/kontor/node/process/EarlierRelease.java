@@ -8,30 +8,66 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** An installation of a release that people upgrade from: the one that a property names, or one built from git. */
-record EarlierRelease(String version, Path installation) {
+/**
+ * A release that people upgrade from.
+ *
+ * @param jar starts its node
+ * @param libraries the class path on which its authors compile
+ */
+record EarlierRelease(Path jar, List<Path> libraries) {
     // Its launcher builds the installation before it executes a command.
     private static final String BUILD = "git -C \"$1\" archive -o \"$PWD/sources.tar\" \"$2\""
             + " && tar xf sources.tar && KONTOR_BUILD= ./kontor --version";
 
-    /** Fails with the remedy if there is none. */
-    static EarlierRelease get(String commit, String version) throws IOException, InterruptedException {
+    /**
+     * Returns a release from its jars in {@code runtime/compatibility/released}, with the versions of other libraries that it was released
+     * with. That needs neither a build nor the history of git.
+     */
+    static EarlierRelease stored(String commit, Path scratch) throws IOException, InterruptedException {
+        var released = NodeProcess.ROOT.resolve("runtime/compatibility/released").resolve(commit);
+        var jars = new ArrayList<>(List.of(released.resolve("node.jar")));
+        try (var own = Files.list(released.resolve("libraries"))) {
+            own.sorted().forEach(jars::add);
+        }
+        for (var coordinates : Files.readAllLines(released.resolve("dependencies.txt"))) {
+            jars.add(MavenRepository.jar(coordinates));
+        }
+        var libraries = new ArrayList<>(List.of(released.resolve("vocabulary.jar")));
+        libraries.addAll(jars);
+        return new EarlierRelease(launcher(jars, scratch.resolve(commit + ".jar")), libraries);
+    }
+
+    /** Writes a jar that has only the manifest of the first of these, and all of them as its class path. */
+    private static Path launcher(List<Path> jars, Path file) throws IOException {
+        try (var node = new JarFile(jars.getFirst().toFile())) {
+            var manifest = node.getManifest();
+            var classPath = jars.stream().map(one -> one.toUri().toString()).collect(Collectors.joining(" "));
+            manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+            new JarOutputStream(Files.newOutputStream(file), manifest).close();
+        }
+        return file;
+    }
+
+    /** Returns the installation that a property names, or builds one from git. It serves the releases of which only classes are stored. */
+    static EarlierRelease installed(String commit, String version) throws IOException, InterruptedException {
         var property = "kontor.earlier." + commit;
         var given = System.getProperty(property);
         var sources = NodeProcess.ROOT.resolve("target/release-" + commit);
-        var release = new EarlierRelease(
-                version, given == null ? sources.resolve("runtime/dist/target/kontor-" + version) : Path.of(given));
-        var output = given == null && !Files.exists(release.jar()) ? build(commit, sources) : "";
-        if (!Files.exists(release.jar())) {
-            throw new IllegalStateException("the release " + commit + " has no " + release.jar()
+        var home = given == null ? sources.resolve("runtime/dist/target/kontor-" + version) : Path.of(given);
+        var jar = home.resolve("lib/kontor-node.jar");
+        var output = given == null && !Files.exists(jar) ? build(commit, sources) : "";
+        if (!Files.exists(jar)) {
+            throw new IllegalStateException("the release " + commit + " has no " + jar
                     + ". It is built from the history of git, which a shallow clone lacks (git fetch --unshallow);"
                     + " or name an installation of it with -D" + property + "=FOLDER\n" + output);
         }
-        return release;
+        return new EarlierRelease(jar, List.of(library(home, "vocabulary", version), library(home, "sdk", version), jar));
     }
 
     private static String build(String commit, Path sources) throws IOException, InterruptedException {
@@ -45,30 +81,26 @@ record EarlierRelease(String version, Path installation) {
         return Files.readString(log);
     }
 
-    Path jar() {
-        return installation.resolve("lib/kontor-node.jar");
-    }
-
     /** Compiles a business, with the package {@code words} next to it, as its author did with this release. */
     Path business(Path folder, String name, Path source) throws IOException {
         var classes = Files.createDirectories(folder.resolve(name));
-        var libraries = Stream.of(library("vocabulary"), library("sdk"), jar())
+        var classPath = libraries.stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         var arguments = new ArrayList<>(List.of("-parameters", "-proc:full", "-d", classes.toString()));
-        arguments.addAll(List.of("-cp", libraries, source.toString()));
+        arguments.addAll(List.of("-cp", classPath, source.toString()));
         try (var words = Files.list(source.resolveSibling("words"))) {
             words.map(Path::toString).forEach(arguments::add);
         }
         run("javac", arguments);
         var services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve("kontor.sdk.Business"), name);
-        var jar = folder.resolve(name + ".jar");
-        run("jar", List.of("cf", jar.toString(), "-C", classes.toString(), "."));
-        return jar;
+        var packed = folder.resolve(name + ".jar");
+        run("jar", List.of("cf", packed.toString(), "-C", classes.toString(), "."));
+        return packed;
     }
 
-    private Path library(String name) {
+    private static Path library(Path installation, String name, String version) {
         return installation.resolve("repository/kontor/kontor-%1$s/%2$s/kontor-%1$s-%2$s.jar".formatted(name, version));
     }
 

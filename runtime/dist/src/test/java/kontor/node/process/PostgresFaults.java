@@ -149,7 +149,6 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(8)
-    @TakesMinutes
     void theSynchronousStandbyIsPromoted() throws Exception {
         underLoad("promoted", () -> outage(primary::killNine, 0, this::promote));
         standby.follow(primary);

@@ -24,47 +24,96 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three nodes of an {@link EarlierRelease} are upgraded as docs/cluster.md says, under load, and one of
- * them goes back on the way. The businesses stay as that release compiled them.
+ * A cluster of an {@link EarlierRelease} is upgraded under load. The businesses stay as that release compiled them. The long tests upgrade
+ * three nodes as docs/cluster.md says, and one of them goes back on the way.
  */
 @UsesCluster
-@TakesMinutes
 class RollingUpgradeIT {
+    private static final String LAST_RELEASE = "774a409";
     private static final int NODES = 3;
+    private static final int SHARDS = Chaos.size(8, 18);
     private static final int SUBJECTS = 24;
     private static final Path LEDGER =
             NodeProcess.ROOT.resolve("runtime/node/src/test/java/kontor/node/history/Ledger.java");
     private static final Path TRIPS =
             NodeProcess.ROOT.resolve("runtime/dist/src/test/resources/upgrade/trips/Trips.java");
 
+    /** An earlier release has no start-up cache, and its own build has verified its classes. */
+    private static final List<String> UNVERIFIED = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+
+    /** A node that a busy machine holds up for seconds is not dead. */
+    private static final List<String> TOLERANT = List.of(
+            "-Dpekko.cluster.failure-detector.acceptable-heartbeat-pause=10s",
+            "-Dpekko.cluster.split-brain-resolver.down-all-when-unstable=60s");
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     private final List<NodeProcess> nodes = new ArrayList<>();
+    private final List<NodeProcess> retired = new ArrayList<>();
+    private final List<Integer> ports = Stream.generate(FreePorts::one).limit(NODES).toList();
     private final Bookings bookings = new Bookings();
     private final Assignments tasks = new Assignments();
     private EarlierRelease earlier;
+    private ClusterStore store;
     private CassandraServer cassandra;
-    private PostgresServer postgres;
     private List<Path> businesses;
     private LoadDriver load;
 
+    /** The node that has run longest coordinates. Both have the same application version, or the old one would be given no shards. */
     @Test
+    void aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther() throws Exception {
+        prepare(EarlierRelease.stored(LAST_RELEASE, folder), postgres());
+        var old = launch(earlier.jar());
+        old.awaitReady();
+        bookAndAssign();
+        upgradeTheSchema();
+        var upgraded = launch(NodeProcess.JAR);
+        underLoad(() -> {
+            upgraded.awaitReady();
+            workOnBoth("an old coordinator and a new node");
+            assertThat(old.stop()).isIn(0, 143);
+            old.restart();
+            workOnBoth("a new coordinator and an old node");
+            assertThat(old.stop()).isIn(0, 143);
+            retired.add(nodes.removeFirst());
+            work("the new node alone");
+        });
+    }
+
+    @Test
+    @TakesMinutes
     void nothingIsLostOrDoubledInAnUpgradeFromTheFirstClusterRelease() throws Exception {
-        start(EarlierRelease.get("1aa8919", "0.1.0"), cassandra());
-        upgradeUnderLoad();
+        prepare(EarlierRelease.installed("1aa8919", "0.1.0"), cassandra());
+        upgradeThreeNodes();
     }
 
     @Test
+    @TakesMinutes
+    void nothingIsLostOrDoubledInAnUpgradeFromTheSecondClusterReleaseOnCassandra() throws Exception {
+        prepare(EarlierRelease.installed("cd435e9", "0.2.0"), cassandra());
+        upgradeThreeNodes();
+    }
+
+    @Test
+    @TakesMinutes
+    void nothingIsLostOrDoubledInAnUpgradeFromTheSecondClusterReleaseOnPostgres() throws Exception {
+        prepare(EarlierRelease.installed("cd435e9", "0.2.0"), postgres());
+        upgradeThreeNodes();
+    }
+
+    @Test
+    @TakesMinutes
     void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnCassandra() throws Exception {
-        start(EarlierRelease.get("cd435e9", "0.2.0"), cassandra());
-        upgradeUnderLoad();
+        prepare(EarlierRelease.stored(LAST_RELEASE, folder), cassandra());
+        upgradeThreeNodes();
     }
 
     @Test
+    @TakesMinutes
     void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnPostgres() throws Exception {
-        start(EarlierRelease.get("cd435e9", "0.2.0"), postgres());
-        upgradeUnderLoad();
+        prepare(EarlierRelease.stored(LAST_RELEASE, folder), postgres());
+        upgradeThreeNodes();
     }
 
     private ClusterStore cassandra() throws IOException {
@@ -74,79 +123,102 @@ class RollingUpgradeIT {
     }
 
     private ClusterStore postgres() throws SQLException {
-        postgres = PostgresServer.create();
+        var postgres = PostgresServer.shared();
         return ClusterStore.postgres(
                 List.of(postgres.port()), postgres.newDatabase(), PostgresServer.USER + ":" + postgres.password());
     }
 
-    private void start(EarlierRelease release, ClusterStore store) throws IOException {
+    private void prepare(EarlierRelease release, ClusterStore empty) throws IOException {
+        store = empty;
         earlier = release;
         businesses = List.of(
                 earlier.business(folder, "kontor.node.history.Ledger", LEDGER),
                 earlier.business(folder, "trips.Trips", TRIPS));
         configure(1);
-        var ports = Stream.generate(FreePorts::one).limit(NODES).toList();
-        var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        for (int port : ports) {
-            var environment = new HashMap<>(store.environment().through(direct -> direct));
-            environment.put("KONTOR_CONF", folder.resolve("kontor.conf").toString());
-            environment.put("KONTOR_PERSONAL_KEYS", folder.resolve("keys").toString());
-            environment.put("KONTOR_CLUSTER_PORT", Integer.toString(port));
-            if (store.needsSeeds()) {
-                environment.put("KONTOR_CLUSTER_SEEDS", seeds);
-            }
-            var home = Files.createDirectories(folder.resolve("node-" + nodes.size()));
-            nodes.add(new NodeProcess(earlier.jar(), home, businesses, environment, NodeProcess.FLAGS));
-            // The first node creates the tables and forms the cluster.
-            nodes.getFirst().awaitReady();
+    }
+
+    /** Adds a node, and does not wait for it. */
+    private NodeProcess launch(Path jar) throws IOException {
+        var environment = new HashMap<>(store.environment().through(direct -> direct));
+        environment.put("KONTOR_CONF", folder.resolve("kontor.conf").toString());
+        environment.put("KONTOR_PERSONAL_KEYS", folder.resolve("keys").toString());
+        environment.put("KONTOR_CLUSTER_HOST", "127.0.0.1");
+        environment.put("KONTOR_CLUSTER_PORT", ports.get(nodes.size()).toString());
+        if (store.needsSeeds()) {
+            var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+            environment.put("KONTOR_CLUSTER_SEEDS", seeds);
         }
-        for (var node : nodes) {
-            node.awaitReady();
-        }
+        var home = Files.createDirectories(folder.resolve("node-" + nodes.size()));
+        nodes.add(new NodeProcess(jar, home, businesses, environment, flags(jar)));
+        return nodes.getLast();
+    }
+
+    private static List<String> flags(Path jar) {
+        var flags = new ArrayList<>(NodeProcess.FLAGS);
+        flags.addAll(jar.equals(NodeProcess.JAR) ? StartUpCache.flags() : UNVERIFIED);
+        flags.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
+        return flags;
     }
 
     private void configure(int version) throws IOException {
         Files.writeString(
                 folder.resolve("kontor.conf"),
-                "kontor { shards = 18, cluster.app-version = \"%d\" }".formatted(version));
+                "kontor { shards = %d, cluster.app-version = \"%d\" }".formatted(SHARDS, version));
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void stop() {
+        retired.forEach(NodeProcess::close);
         nodes.forEach(NodeProcess::close);
         if (cassandra != null) {
             cassandra.close();
         }
-        if (postgres != null) {
-            postgres.close();
-        }
     }
 
-    private void upgradeUnderLoad() throws IOException {
-        long seed = System.nanoTime();
-        say("seed " + seed + ", logs in " + folder);
-        try (var clients = new Nodes(nodes.stream().map(NodeProcess::url).toList())) {
-            load = new LoadDriver(clients, "upgrade", 3, seed).start(6);
+    private void upgradeThreeNodes() throws IOException {
+        // The first node creates the tables and forms the cluster.
+        launch(earlier.jar()).awaitReady();
+        while (nodes.size() < NODES) {
+            launch(earlier.jar());
+        }
+        for (var node : nodes) {
+            node.awaitReady();
+        }
+        underLoad(() -> {
             work("three old nodes");
             upgradeTheSchema();
             configure(2);
             upgrade(0, "an old coordinator and a new node");
             upgrade(1, "an old coordinator and two new nodes");
             nodes.get(1).kill();
-            nodes.get(1).restartAs(earlier.jar(), NodeProcess.FLAGS);
+            nodes.get(1).restartAs(earlier.jar(), flags(earlier.jar()));
             work("a killed new node is old again");
             upgrade(2, "a new coordinator and an old node");
             upgrade(1, "three new nodes");
-            load.stop();
+        });
+    }
 
-            say(load.sent().size() + " entries; sent again " + load.again());
-            assertThat(load.surprises()).isEmpty();
-            bookings.finish(callers());
-            tasks.verify(callers());
+    private void underLoad(ClusterUnderLoad.Fault upgrade) throws IOException {
+        long seed = System.nanoTime();
+        say("seed " + seed + ", logs in " + folder);
+        try (var clients = clients()) {
+            load = new LoadDriver(clients, "upgrade", 3, seed).start(6);
+            upgrade.happen();
+            load.stop();
+        }
+        say(load.sent().size() + " entries; sent again " + load.again());
+        assertNothingIsLostOrDoubled();
+    }
+
+    private void assertNothingIsLostOrDoubled() throws IOException {
+        assertThat(load.surprises()).isEmpty();
+        bookings.finish(callers());
+        tasks.verify(callers());
+        try (var clients = clients()) {
             assertThat(new HistoryReader(clients).check(load.sent(), load.era(), load.began()))
                     .isEmpty();
         }
-        for (var node : nodes) {
+        for (var node : Stream.concat(retired.stream(), nodes.stream()).toList()) {
             assertThat(node.log().lines()).noneMatch(line -> line.matches("(?i).*(failed to|not) (de)?serialize.*"));
         }
     }
@@ -159,15 +231,36 @@ class RollingUpgradeIT {
 
     private void upgrade(int node, String result) throws IOException {
         assertThat(nodes.get(node).stop()).isIn(0, 143);
-        nodes.get(node).restartAs(NodeProcess.JAR, NodeProcess.FLAGS);
+        nodes.get(node).restartAs(NodeProcess.JAR, flags(NodeProcess.JAR));
         work(result);
+    }
+
+    /** Waits until both nodes have shards, so that runs and entities of the two versions talk to each other. */
+    private void workOnBoth(String cluster) {
+        Caller.await(() -> callers().stream().allMatch(node -> shardsOf(node) >= SHARDS / 2 - 1));
+        work(cluster);
+    }
+
+    private static int shardsOf(Caller node) {
+        var members = node.get("/cluster").json().path("items").valueStream();
+        return members.filter(member -> member.path("self").asBoolean())
+                .mapToInt(member -> member.path("shards").asInt())
+                .sum();
     }
 
     private void work(String cluster) {
         assertThat(load.probe(SUBJECTS)).as(cluster + ": " + load.surprises()).hasSize(SUBJECTS);
+        bookAndAssign();
+        say(cluster + ": " + callers().getFirst().get("/cluster").text());
+    }
+
+    private void bookAndAssign() {
         bookings.advance(callers(), nodes.stream().allMatch(node -> node.jar().equals(NodeProcess.JAR)));
         tasks.assign(callers());
-        say(cluster + ": " + callers().getFirst().get("/cluster").text());
+    }
+
+    private Nodes clients() {
+        return new Nodes(nodes.stream().map(NodeProcess::url).toList());
     }
 
     private List<Caller> callers() {
