@@ -68,7 +68,16 @@
     <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
     <kontor.test.classes>1</kontor.test.classes>
+    <!-- Ends a test that hangs. A longer @Timeout of a test takes precedence. -->
+    <kontor.test.timeout>10m</kontor.test.timeout>
+    <!-- Under Maven, JUnit prints the threads and interrupts the test. ./kontor test kills its JVM instead. -->
+    <kontor.test.junit-in-maven>
+      ${kontor.test.junit}
+      junit.jupiter.execution.timeout.default = ${kontor.test.timeout}
+      junit.jupiter.execution.timeout.mode = disabled_on_debug
+    </kontor.test.junit-in-maven>
     <kontor.test.junit>
+      junit.jupiter.execution.timeout.threaddump.enabled = true
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
       junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
@@ -242,6 +251,11 @@
       <dependency>
         <groupId>kontor</groupId>
         <artifactId>kontor-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kontor</groupId>
+        <artifactId>kontor-seeds</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -780,7 +794,7 @@
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>
-              <configurationParameters>${kontor.test.junit}</configurationParameters>
+              <configurationParameters>${kontor.test.junit-in-maven}</configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -791,7 +805,7 @@
           <configuration>
             <argLine>${kontor.test.flags}</argLine>
             <properties>
-              <configurationParameters>${kontor.test.junit}</configurationParameters>
+              <configurationParameters>${kontor.test.junit-in-maven}</configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -972,6 +986,7 @@
       </activation>
       <modules>
         <module>business-examples/shop/client</module>
+        <module>runtime/seeds</module>
         <module>runtime/style</module>
         <module>runtime/test-runner</module>
         <module>runtime/compatibility</module>

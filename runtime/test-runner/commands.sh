@@ -21,6 +21,8 @@ Usage: ./kontor test [options] [CLASS[#METHOD]...]
   --long          Both at their full sizes, and the tests that take minutes each. This takes hours.
   --failed        The classes that failed or were interrupted and have not passed since, with the same seed and sizes.
   --quick         The unit tests of the changed modules and their dependents.
+  --explore TIME  Plays new seeds in all simulators and generators, or in the given classes, for a time such as 20m.
+  --partition N/M This machine's share of the selected classes: 1/2 on one machine, and 2/2 on the other.
   CLASS           A class of any module and group: StepsTest, 'Flow*Test', 'StepsTest#aSleep*', or the path of its source.
   -Dname=value    A system property of the tests, such as -Dkontor.seed=42. -Dtest, -Dit.test and -Dgroups select as in Maven.
 
@@ -34,9 +36,21 @@ refuse() {
     exit 2
 }
 
+missing_test_tools() { (use_tools && missing_tools | sed /shellcheck/d | paste -s -d ' ' -); }
+
+# Most simulators need only a JDK, so missing tools narrow an exploration instead of preventing it.
+scope_of_exploration() {
+    if [[ -z "$(missing_test_tools)" ]]; then
+        echo all
+    else
+        say "the integration tests are not explored, because their tools are missing; ./kontor setup installs them"
+        echo default
+    fi
+}
+
 # Sets scope, patterns, properties and maven_options.
 parse_test_options() {
-    local wanted="" implied=default
+    local wanted="" implied=default explores="" splits=""
     while [[ $# -gt 0 ]]; do
         case "$1" in
             -h | --help) test_usage && exit ;;
@@ -44,11 +58,21 @@ parse_test_options() {
                 [[ -z "$wanted" || "$1" == "--$wanted" ]] || refuse "--$wanted and $1 select different tests; give one of them"
                 wanted="${1#--}"
                 ;;
-            --long) implied=all properties+=(-Dkontor.chaos=long) ;;
+            --long | -Dkontor.chaos=long)
+                # A timeout of the user's comes later in the list, and wins.
+                implied=all properties=(-Dkontor.chaos=long -Dkontor.test.timeout=2h ${properties[@]+"${properties[@]}"})
+                ;;
+            --explore=* | --partition=*) set -- "" "${1%%=*}" "${1#*=}" "${@:2}" ;;
+            --explore | --partition)
+                [[ "${2:-}" == [0-9]* ]] || refuse "$1 was given \"${2:-}\"; write it like --explore 20m or --partition 1/2"
+                if [[ "$1" == --explore ]]; then explores=true; else splits=true; fi
+                properties+=("-Dkontor.test.${1#--}=$2")
+                shift
+                ;;
             -D | --define) set -- "" "-D${2:-}" "${@:3}" ;;
             "" | -Dtest= | -Dit.test=) refuse "the name of a test is empty; give a class, such as StepsTest, or leave it out" ;;
             -Dtest=* | -Dit.test=*) implied=all patterns+=",${1#*=}" ;;
-            -Dgroups=* | -Dkontor.chaos=long) implied=all properties+=("$1") ;;
+            -Dgroups=*) implied=all properties+=("$1") ;;
             -D*) properties+=("$1") ;;
             -pl | -rf | -[PTstlb] | -g[st] | --projects | --resume-from | --activate-profiles | --threads | --*settings | --*toolchains)
                 [[ $# -gt 1 ]] || refuse "$1 needs a value; ./kontor test --help has an example"
@@ -65,6 +89,9 @@ parse_test_options() {
         esac
         shift
     done
+    [[ -z "$explores$splits" || ("$wanted" != failed && "$wanted" != quick) ]] ||
+        refuse "--$wanted selects tests by the state of this checkout, and does not combine with --explore or --partition"
+    [[ -z "$explores" || "${wanted:-$implied}" != default ]] || implied="$(scope_of_exploration)"
     scope="${wanted:-$implied}" patterns="${patterns#,}"
 }
 
@@ -191,7 +218,7 @@ select_quick() {
 require_tools() {
     [[ "$scope" == integration || "$scope" == all ]] && [[ -z "$patterns" && ${#maven_options[@]} -eq 0 ]] || return 0
     local missing
-    missing="$(use_tools && missing_tools | sed /shellcheck/d | paste -s -d ' ' -)"
+    missing="$(missing_test_tools)"
     [[ -z "$missing" ]] || refuse "the integration tests need tools that are not installed: $missing. Run ./kontor setup first."
 }
 

@@ -22,6 +22,11 @@
 
   <dependencies>
     <dependency>
+      <!-- For a test's own @Timeout. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
     </dependency>

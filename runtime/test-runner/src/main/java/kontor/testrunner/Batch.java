@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,19 +16,34 @@ record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String,
         return module.name() + " (" + group.label() + ")";
     }
 
+    Batch only(List<TestClass> some) {
+        return new Batch(module, group, some, properties, slots);
+    }
+
+    Batch with(String property, String value) {
+        var all = new TreeMap<>(properties);
+        all.put(property, value);
+        return new Batch(module, group, tests, all, slots);
+    }
+
     /** How many of its classes run at a time. */
     int width() {
-        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), Math.min(slots, tests.size()));
+        return Math.min(threads(), tests.size());
+    }
+
+    /** Even a single class can use several, if it lets its tests run concurrently. */
+    private int threads() {
+        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), slots);
     }
 
     /** The arguments of {@code java} that run it, and that put its results into a folder. */
-    List<String> javaArguments(Path folder) {
+    List<String> javaArguments(Class<?> main, Path folder) {
         var arguments = new ArrayList<>(module.jvmFlags());
         arguments.add("-ea");
         module.junitSettings().forEach((key, value) -> arguments.add("-D" + key + "=" + value));
-        arguments.add("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=" + width());
+        arguments.add("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=" + threads());
         properties.forEach((key, value) -> arguments.add("-D" + key + "=" + value));
-        arguments.addAll(List.of("-cp", classPath(), TestJvm.class.getName(), folder.toString()));
+        arguments.addAll(List.of("-cp", classPath(), main.getName(), folder.toString()));
         tests.forEach(test -> arguments.add(test.name()));
         return arguments;
     }

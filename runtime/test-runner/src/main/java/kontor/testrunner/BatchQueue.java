@@ -2,15 +2,14 @@ package kontor.testrunner;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Runs batches in their order, as many at a time as there are slots for. A failure stops none of the others. */
+/** Runs batches in their order, as many at a time as there are slots for. A narrow batch may pass a wide one
+ * that has no room yet. A failure stops none of the others. */
 final class BatchQueue {
-    private static final Duration POLL = Duration.ofMillis(200);
 
     private final List<Batch> waiting;
     private final List<BatchProcess> running = new ArrayList<>();
@@ -26,11 +25,13 @@ final class BatchQueue {
 
     void run(Report report) throws IOException, InterruptedException {
         while (!waiting.isEmpty() || !running.isEmpty()) {
-            while (!waiting.isEmpty() && canStart(waiting.getFirst())) {
-                var batch = waiting.removeFirst();
-                running.add(new BatchProcess(batch, folderOf(batch)));
+            for (var batch : List.copyOf(waiting)) {
+                if (canStart(batch)) {
+                    waiting.remove(batch);
+                    running.add(new BatchProcess(batch, folderOf(batch)));
+                }
             }
-            Thread.sleep(POLL);
+            Thread.sleep(JvmProcess.POLL);
             for (var process : List.copyOf(running)) {
                 if (process.poll(report)) {
                     running.remove(process);
@@ -45,6 +46,14 @@ final class BatchQueue {
     /** A batch may exceed the slots by one, so that the last class of the batch before it does not keep a core idle. */
     private boolean canStart(Batch batch) {
         int used = running.stream().mapToInt(BatchProcess::slots).sum();
+        // Those that pass share one slot, or they would keep the wide batch waiting until all of them had run.
+        if (!batch.equals(waiting.getFirst())
+                && (batch.width() > 1
+                        || running.stream()
+                                .map(BatchProcess::batch)
+                                .anyMatch(other -> other.width() == 1 && other.group() != Group.CLUSTER))) {
+            return false;
+        }
         boolean hasRoom = used < slots && used + batch.width() <= slots + 1;
         return running.isEmpty()
                 || (hasRoom

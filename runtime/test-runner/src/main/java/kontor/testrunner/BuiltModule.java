@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,11 @@ record BuiltModule(String name, Path folder, List<Path> classPath, Map<String, S
 
     int classesAtATime() {
         return Integer.parseInt(property("kontor.test.classes"));
+    }
+
+    /** How long a test may take, unless its own {@code @Timeout} is longer. */
+    Duration timeout() {
+        return Options.duration("-Dkontor.test.timeout", property("kontor.test.timeout"));
     }
 
     List<String> jvmFlags() {

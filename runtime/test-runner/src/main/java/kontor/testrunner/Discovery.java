@@ -51,6 +51,10 @@ final class Discovery {
         return test.getUniqueIdObject().getSegments().get(1).getValue();
     }
 
+    static boolean isClass(TestIdentifier test) {
+        return test.getUniqueIdObject().getSegments().size() == 2;
+    }
+
     private static Set<String> tags(TestPlan plan, TestIdentifier test) {
         return Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
                 .flatMap(part -> part.getTags().stream())

@@ -9,12 +9,9 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Remembers each class that failed or was interrupted until it passes, with the properties that it ran with, such as a seed or the long sizes. */
 final class FailedClasses {
-    /** The seed of the random tests that were not given one. */
-    static final String DEFAULT_SEED = "kontor.default-seed";
 
     private static final Pattern AFFECTS_RESULT = Pattern.compile("kontor\\.(?!archive|version|patience|test\\.).*");
 
@@ -47,14 +44,6 @@ final class FailedClasses {
         return failed.stringPropertyNames().stream().sorted().toList();
     }
 
-    /** A run keeps the seed of an earlier failure, because a random test would probably pass with a new one. */
-    String defaultSeed() {
-        return ids().stream()
-                .flatMap(id -> Stream.ofNullable(propertiesOf(id).get(DEFAULT_SEED)))
-                .findFirst()
-                .orElseGet(() -> Long.toString(System.nanoTime()));
-    }
-
     /** Counts these classes as failed until they pass, in case the run is interrupted. */
     void planned(List<Batch> batches) throws IOException {
         batches.forEach(batch ->
@@ -72,7 +61,8 @@ final class FailedClasses {
         save();
     }
 
-    private static String asText(Map<String, String> properties) {
+    /** The properties that can change a result, one on each line. */
+    static String asText(Map<String, String> properties) {
         return properties.entrySet().stream()
                 .filter(entry -> AFFECTS_RESULT.matcher(entry.getKey()).matches())
                 .map(entry -> entry.getKey() + "=" + entry.getValue())

@@ -1,10 +1,13 @@
 package kontor.testrunner;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The arguments from {@code ./kontor test}, which has already translated the user's options.
@@ -13,6 +16,10 @@ import java.util.TreeMap;
  * @param properties the {@code -D} options, which the tests see as system properties
  */
 record Options(Scope scope, List<String> modules, Map<String, String> properties) {
+    static final String EXPLORE = "kontor.test.explore";
+
+    private static final Pattern TIME = Pattern.compile("(?i)(?=.*[1-9])(\\d{1,4}h)?(\\d{1,5}m)?(\\d{1,6}s)?");
+
     enum Scope {
         DEFAULT,
         INTEGRATION,
@@ -43,6 +50,29 @@ record Options(Scope scope, List<String> modules, Map<String, String> properties
         return new Options(Scope.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT)), modules, properties);
     }
 
+    static Duration duration(String option, String given) {
+        var text = given.replace(" ", "").replace("min", "m");
+        if (!TIME.matcher(text).matches()) {
+            throw new Refusal(
+                    option + " is \"" + given + "\". Expected a time with its unit, such as 90s, 20m or 1h30m.");
+        }
+        return Duration.parse("PT" + text);
+    }
+
+    /** The time for which to play new seeds, if this run explores. */
+    Optional<Duration> exploration() {
+        var time = Optional.ofNullable(properties.get(EXPLORE)).map(given -> duration("--explore", given));
+        if (time.isPresent() && (properties.containsKey(Play.SEED) || properties.containsKey("kontor.seeds"))) {
+            throw new Refusal(
+                    "--explore draws its own seeds. Leave out either that option, or -Dkontor.seed and -Dkontor.seeds.");
+        }
+        return time;
+    }
+
+    Partition partition() {
+        return Partition.parse(properties.getOrDefault("kontor.test.partition", "1/1"));
+    }
+
     boolean ignoresFailures() {
         return "true".equals(properties.get("maven.test.failure.ignore"));
     }
@@ -56,11 +86,12 @@ record Options(Scope scope, List<String> modules, Map<String, String> properties
         return new Selection(properties::get);
     }
 
-    /** How many test classes run at a time. Many tests wait for a disk or a timer, so there are more than cores. */
+    /** How many test classes run at a time. Many tests wait for a disk or a timer, so there are more than cores; simulators do not. */
     int slots() {
         var given = properties.get("kontor.test.slots");
         if (given == null) {
-            return Math.min(Runtime.getRuntime().availableProcessors() + 2, 8);
+            int cores = Runtime.getRuntime().availableProcessors();
+            return Math.min(exploration().isPresent() ? cores : cores + 3, 8);
         }
         if (!given.matches("[1-9]\\d{0,2}")) {
             throw new Refusal("-Dkontor.test.slots is \"" + given + "\". Expected a number from 1 to 999.");

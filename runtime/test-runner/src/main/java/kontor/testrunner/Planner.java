@@ -18,13 +18,15 @@ record Planner(Path root, Options options, FailedClasses failed) {
     /** Large batches come first in their group, so that the small ones fill the gaps at the end. */
     List<Batch> batches() throws IOException {
         var kinds = new LinkedHashMap<Kind, List<TestClass>>();
-        var seed = failed.defaultSeed();
-        groups().forEach((test, group) -> {
-            if (options.scope().includes(group) && (!repeatsFailures() || failed.contains(test))) {
-                kinds.computeIfAbsent(new Kind(test.module(), group, propertiesOf(test, seed)), _ -> new ArrayList<>())
-                        .add(test);
-            }
-        });
+        var selected = groups();
+        selected.entrySet()
+                .removeIf(test -> !options.scope().includes(test.getValue())
+                        || (repeatsFailures() && !failed.contains(test.getKey())));
+        options.partition()
+                .of(selected)
+                .forEach((test, group) -> kinds.computeIfAbsent(
+                                new Kind(test.module(), group, propertiesOf(test)), _ -> new ArrayList<>())
+                        .add(test));
         var batches = new ArrayList<Batch>();
         for (var entry : kinds.entrySet()) {
             var kind = entry.getKey();
@@ -72,16 +74,17 @@ record Planner(Path root, Options options, FailedClasses failed) {
         var unmatched = selection.unmatched(tests);
         if (!unmatched.isEmpty() && !options.allowsNoTests()) {
             throw new Refusal(
-                    "No test matches " + String.join(", ", unmatched)
+                    (options.exploration().isPresent() ? "No seeded test matches " : "No test matches ")
+                            + String.join(", ", unmatched)
                             + ". Expected a class, a pattern or a method, such as StepsTest, 'Flow*Test' or 'StepsTest#aSleep*'.");
         }
         return tests;
     }
 
-    private Map<String, String> propertiesOf(TestClass test, String seed) {
+    private Map<String, String> propertiesOf(TestClass test) {
         var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test.id()) : Map.of());
         properties.putAll(options.properties());
-        properties.putIfAbsent(FailedClasses.DEFAULT_SEED, seed);
+
         return properties;
     }
 

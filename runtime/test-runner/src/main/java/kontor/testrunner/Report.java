@@ -138,6 +138,10 @@ final class Report {
 
     private void printFailure(String where, String failure, Path log) {
         failures.add(where + ": " + summaryOf(failure));
+        printDetails(out, failure, log);
+    }
+
+    static void printDetails(PrintStream out, String failure, Path log) {
         failure.lines().limit(FAILURE_LINES).forEach(line -> out.println("    " + line));
         out.println("    The whole output is in " + log);
     }
@@ -165,7 +169,7 @@ final class Report {
         return Duration.ofNanos(System.nanoTime() - started);
     }
 
-    private static String minutes(Duration time) {
+    static String minutes(Duration time) {
         return "%d:%02d".formatted(time.toMinutes(), time.toSecondsPart());
     }
 }

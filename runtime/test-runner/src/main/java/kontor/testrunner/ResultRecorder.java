@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Collects JUnit's events in a test JVM, and writes a {@link ClassResult} as each class ends. */
+/** Collects JUnit's events in a test JVM, and hands on a {@link ClassResult} as each class ends. */
 final class ResultRecorder implements TestExecutionListener {
     private static final Pattern FRAMEWORK_FRAME =
             Pattern.compile("(?m)^\\s+at (org\\.junit\\.|java\\.base/|kontor\\.testrunner\\.TestJvm).*\\R");
@@ -24,11 +25,11 @@ final class ResultRecorder implements TestExecutionListener {
         int passed;
     }
 
-    private final PrintWriter results;
+    private final Consumer<ClassResult> results;
     private final Map<String, Counts> running = new HashMap<>();
     private boolean engineFailed;
 
-    ResultRecorder(PrintWriter results) {
+    ResultRecorder(Consumer<ClassResult> results) {
         this.results = results;
     }
 
@@ -39,9 +40,8 @@ final class ResultRecorder implements TestExecutionListener {
 
     @Override
     public synchronized void executionStarted(TestIdentifier test) {
-        if (isClass(test)) {
+        if (Discovery.isClass(test)) {
             running.put(Discovery.className(test), new Counts());
-            System.err.println("Running " + Discovery.className(test));
         }
     }
 
@@ -73,23 +73,17 @@ final class ResultRecorder implements TestExecutionListener {
     }
 
     private void writeIfClass(TestIdentifier test) {
-        if (isClass(test)) {
+        if (Discovery.isClass(test)) {
             var counts = countsOf(test);
             var time = Duration.ofNanos(System.nanoTime() - counts.started);
             counts.failures.forEach(System.err::println);
-            results.println(
-                    new ClassResult(Discovery.className(test), time, counts.passed, counts.failures, counts.skipped)
-                            .toLine());
-            results.flush();
+            results.accept(
+                    new ClassResult(Discovery.className(test), time, counts.passed, counts.failures, counts.skipped));
         }
     }
 
     private Counts countsOf(TestIdentifier test) {
         return running.computeIfAbsent(Discovery.className(test), _ -> new Counts());
-    }
-
-    private static boolean isClass(TestIdentifier test) {
-        return test.getUniqueIdObject().getSegments().size() == 2;
     }
 
     private static String stackTrace(Throwable failure) {

@@ -35,6 +35,7 @@ final class Selection {
                 .toList());
         given.apply("groups").ifPresent(tags -> filters.add(TagFilter.includeTags(tags.split(",", -1))));
         given.apply("excludedGroups").ifPresent(tags -> filters.add(TagFilter.excludeTags(tags.split(",", -1))));
+        given.apply(Options.EXPLORE).ifPresent(_ -> filters.add(TagFilter.includeTags(Exploration.TAG)));
         splitsClasses = !filters.isEmpty() || names.hasMethodPatterns();
         if (Boolean.parseBoolean(properties.apply("skipITs"))) {
             filters.add(ClassNameFilter.excludeClassNamePatterns(".*IT(\\$.*)?"));

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
@@ -15,15 +17,25 @@ import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener
 /** The main class of a JVM that runs tests. Its arguments are a folder for the results, and the test classes. */
 final class TestJvm {
     static final String RESULTS = "results.tsv";
+    static final String ACTIVITIES = "activities.tsv";
 
     private static final Duration SHUTDOWN = Duration.ofMinutes(1);
+
+    /** What a test JVM does with its arguments. It returns false if JUnit failed outside the classes. */
+    interface Job {
+        boolean run(Path folder, List<String> classes) throws IOException;
+    }
 
     private TestJvm() {}
 
     static void main(String[] arguments) {
+        exitAfter(arguments, TestJvm::run);
+    }
+
+    static void exitAfter(String[] arguments, Job job) {
         int status = 1;
         try {
-            status = run(Path.of(arguments[0]), Stream.of(arguments).skip(1).toList()) ? 0 : 1;
+            status = job.run(Path.of(arguments[0]), Stream.of(arguments).skip(1).toList()) ? 0 : 1;
         } catch (Throwable failure) {
             failure.printStackTrace(System.err);
         }
@@ -33,18 +45,30 @@ final class TestJvm {
     }
 
     private static boolean run(Path folder, List<String> classes) throws IOException {
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
-                .filters(new Selection(System::getProperty).filters())
-                .build();
-        // A file stream, because a channel would be closed by a test that leaves its thread interrupted.
-        try (var results = new PrintWriter(folder.resolve(RESULTS).toFile(), StandardCharsets.UTF_8)) {
-            var recorder = new ResultRecorder(results);
+        var request = request(DiscoverySelectors.selectClassesByName(classes));
+        try (var results = writer(folder, RESULTS);
+                var activities = writer(folder, ACTIVITIES)) {
+            var recorder = new ResultRecorder(result -> {
+                results.println(result.toLine());
+                results.flush();
+            });
             var xml = new LegacyXmlReportGeneratingListener(
                     folder, new PrintWriter(System.err, true, StandardCharsets.UTF_8));
-            LauncherFactory.create().execute(request, recorder, xml);
+            LauncherFactory.create().execute(request, recorder, new ActivityRecorder(activities), xml);
             return !recorder.engineFailed();
         }
+    }
+
+    static LauncherDiscoveryRequest request(List<? extends DiscoverySelector> selectors) {
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectors)
+                .filters(new Selection(System::getProperty).filters())
+                .build();
+    }
+
+    /** A file stream, because a channel would be closed by a test that leaves its thread interrupted. */
+    static PrintWriter writer(Path folder, String name) throws IOException {
+        return new PrintWriter(folder.resolve(name).toFile(), StandardCharsets.UTF_8);
     }
 
     private static void haltLater() {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,22 +14,27 @@ import java.util.concurrent.TimeUnit;
 record TestRun(Path root, Options options, PrintStream out) {
     static void main(String[] arguments) throws IOException {
         var main = Thread.currentThread();
+        var reported = new CompletableFuture<Boolean>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             main.interrupt();
             cleanUp();
+            reported.completeOnTimeout(true, 2, TimeUnit.SECONDS).join();
         }));
         try {
-            System.exit(new TestRun(Path.of("").toAbsolutePath(), Options.parse(List.of(arguments)), System.out).run());
+            int status = new TestRun(Path.of("").toAbsolutePath(), Options.parse(List.of(arguments)), System.out).run();
+            reported.complete(true);
+            System.exit(status);
         } catch (InterruptedException _) {
             // The JVM is shutting down, and no further batch may start.
+            reported.complete(true);
         }
     }
 
     /** An interrupted run must not leave nodes and databases behind. The test JVMs get a few seconds to stop their own. */
     private static void cleanUp() {
-        var all = ProcessHandle.current().descendants().toList();
+        var all = JvmProcess.allProcesses();
         if (!all.isEmpty()) {
-            System.out.println("Interrupted. To run the classes that failed or did not finish: ./kontor test --failed");
+
             ProcessHandle.current().children().flatMap(ProcessHandle::children).forEach(ProcessHandle::destroy);
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                     .completeOnTimeout(null, 5, TimeUnit.SECONDS)
@@ -43,8 +49,14 @@ record TestRun(Path root, Options options, PrintStream out) {
         var reports = Files.createDirectories(root.resolve("target/test-reports"));
         try {
             var failed = new FailedClasses(reports.resolve("failed.properties"));
+            var exploration = options.exploration();
             var batches = new Planner(root, options, failed).batches();
-            return batches.isEmpty() ? nothingToRun(failed) : run(batches, failed, reports);
+            if (batches.isEmpty()) {
+                return nothingToRun(failed);
+            }
+            return exploration.isPresent()
+                    ? explore(batches, exploration.get(), reports)
+                    : run(batches, failed, reports);
         } catch (Refusal refusal) {
             out.println(refusal.getMessage());
             return 2;
@@ -59,11 +71,31 @@ record TestRun(Path root, Options options, PrintStream out) {
         if (!options.selection().splitsClasses()) {
             failed.planned(batches);
         }
-        new BatchQueue(batches, options.slots(), reports).run(report);
+        try {
+            new BatchQueue(batches, options.slots(), reports).run(report);
+        } catch (InterruptedException e) {
+            out.println("Interrupted. To run the classes that failed or did not finish: ./kontor test --failed");
+            throw e;
+        }
         report.printSummary();
+        if (options.partition().count() > 1) {
+            out.printf(
+                    "This was partition %d of %d.%n",
+                    options.partition().number(), options.partition().count());
+        }
         out.println(advice());
         if (report.hasFailures()) {
             out.println("To repeat only the classes that failed: ./kontor test --failed");
+        }
+        return report.hasFailures() && !options.ignoresFailures() ? 1 : 0;
+    }
+
+    private int explore(List<Batch> batches, Duration time, Path reports) throws IOException, InterruptedException {
+        var report = new ExplorationReport(out, time, batches);
+        try {
+            new Exploration(batches, time, options.slots(), reports, report).run();
+        } finally {
+            report.printSummary();
         }
         return report.hasFailures() && !options.ignoresFailures() ? 1 : 0;
     }

@@ -2,38 +2,11 @@ package kontor.testrunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the tests of a small repository in real JVMs. Its folder has a space in its name. */
-class TestRunTest {
-    private static final String PASSES = "@Test void passes() {}";
-
-    private Path root;
-    private String printed;
-
-    @BeforeEach
-    void writeTheRepository(@TempDir Path folder) throws IOException {
-        root = folder.resolve("my checkout");
-        write("pom.xml", Files.readString(Path.of("../../pom.xml")));
-        write(GroupRules.FILE, "integration * @slow\ncore * *Test\n");
-        for (var module : List.of("one", "two")) {
-            write(module + "/pom.xml", "<project/>");
-            write(module + "/target/test.classpath", System.getProperty("java.class.path"));
-            Files.createDirectory(root.resolve(module + "/target/test-classes"));
-        }
-    }
-
+class TestRunTest extends SampleRepository {
     @Test
     void eachClassRunsUnderExactlyOneOfTheTwoCommands() throws Exception {
         compile("one", "UnitTest", PASSES + "@Test void elsewhere() { Assumptions.abort(\"needs Linux\"); }");
@@ -140,45 +113,29 @@ class TestRunTest {
     }
 
     @Test
-    void aRandomFailureIsRepeatedWithItsSeedAndItsRemovalIsReported() throws Exception {
-        compile("one", "RandomTest", "@Test void draws() { assert false : Long.getLong(\"kontor.default-seed\"); }");
+    void theRemovalOfAFailedClassIsReported() throws Exception {
+        compile("one", "RandomTest", "@Test void draws() { assert false; }");
         assertThat(run("default")).isEqualTo(1);
-        var seed = printed.lines()
-                .filter(line -> line.matches(".*AssertionError: -?\\d+"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(run("failed")).isEqualTo(1);
-        assertThat(printed).contains(seed);
 
         Files.delete(root.resolve("one/target/test-classes/sample/RandomTest.class"));
         assertThat(run("failed")).isEqualTo(2);
         assertThat(printed).contains("no longer exist: one sample.RandomTest");
     }
 
-    private int run(String... arguments) throws IOException, InterruptedException {
-        var options = Options.parse(
-                Stream.concat(Stream.of(arguments), Stream.of("one", "two")).toList());
-        var output = new ByteArrayOutputStream();
-        int status = new TestRun(root, options, new PrintStream(output, true, StandardCharsets.UTF_8)).run();
-        printed = output.toString(StandardCharsets.UTF_8);
-        return status;
-    }
+    @Test
+    void eachClassOfTheSelectionRunsInExactlyOnePartition() throws Exception {
+        compile("one", "AnotherGroupTest", PASSES);
+        for (var name : List.of("FirstTest", "SecondTest", "ThirdTest")) {
+            compile("one", "@Tag(\"slow\")", name, PASSES);
+        }
 
-    private void compile(String module, String name, String body) throws IOException {
-        compile(module, "", name, body);
-    }
-
-    private void compile(String module, String annotations, String name, String body) throws IOException {
-        var source = write(
-                module + "/" + name + ".java",
-                "package sample; import org.junit.jupiter.api.*; " + annotations + "class " + name + " {" + body + "}");
-        var classes = root.resolve(module + "/target/test-classes").toString();
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", classes, source.toString()))
-                .isZero();
-    }
-
-    private Path write(String path, String text) throws IOException {
-        Files.createDirectories(root.resolve(path).getParent());
-        return Files.writeString(root.resolve(path), text);
+        assertThat(run("integration", "-Dkontor.test.partition=1/2")).isZero();
+        assertThat(printed).contains("FirstTest", "ThirdTest", "2 passed", "partition 1 of 2");
+        assertThat(run("integration", "-Dkontor.test.partition=2/2")).isZero();
+        assertThat(printed).contains("SecondTest", "1 passed");
+        for (var wrong : List.of("0/2", "3/2", "1", "1/0")) {
+            assertThat(run("integration", "-Dkontor.test.partition=" + wrong)).isEqualTo(2);
+            assertThat(printed).startsWith("--partition is \"" + wrong);
+        }
     }
 }

@@ -1,0 +1,163 @@
+package kontor.testrunner;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * A JVM that runs tests, watched from outside. JUnit's own timeout only interrupts a thread, which ends neither a loop nor
+ * a read from a process, and needs a JVM that still works.
+ */
+final class JvmProcess {
+    static final Duration POLL = Duration.ofMillis(200);
+
+    /** Only a parent process learns the processor time of a JVM together with that of the nodes and servers that it started. */
+    private static final String TIMED = "\"$@\"; status=$?; times >\"$0\"; exit $status";
+
+    private static final Pattern TIME = Pattern.compile("(\\d+)m(\\d+)[.,]");
+    private static final int LOG_TAIL = 30;
+    private static final Activity BETWEEN_CLASSES =
+            new Activity("", TestJvm.class.getName(), "the JVM, outside its test classes", Duration.ofMinutes(2));
+    private static final Set<ProcessFamily> RUNNING = ConcurrentHashMap.newKeySet();
+
+    private record Begun(Activity activity, long nanos) {
+        Begun(Activity activity) {
+            this(activity, System.nanoTime());
+        }
+    }
+
+    private final Path folder;
+    private final Duration timeout;
+    private final LineTail results;
+    private final LineTail activities;
+    private final ProcessFamily family;
+    private final Map<String, Begun> busy = new HashMap<>();
+    private Begun idle = new Begun(BETWEEN_CLASSES);
+
+    JvmProcess(Batch batch, Class<?> main, Path folder) throws IOException {
+        this.folder = Files.createDirectories(folder);
+        timeout = batch.module().timeout();
+        results = new LineTail(folder.resolve(TestJvm.RESULTS));
+        activities = new LineTail(folder.resolve(TestJvm.ACTIVITIES));
+        Files.deleteIfExists(folder.resolve("TEST-junit-jupiter.xml"));
+        Files.deleteIfExists(threads());
+        Files.writeString(folder.resolve("times"), "");
+        family = ProcessFamily.start(new ProcessBuilder(command(batch, main))
+                .directory(batch.module().folder().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log().toFile()));
+        RUNNING.add(family);
+        family.head().getOutputStream().close();
+    }
+
+    static String jdkTool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    /** The processes of all test JVMs that have not been killed. */
+    static List<ProcessHandle> allProcesses() {
+        return RUNNING.stream().flatMap(family -> family.members().stream()).toList();
+    }
+
+    private List<String> command(Batch batch, Class<?> main) {
+        var command = new ArrayList<>(
+                List.of("bash", "-c", TIMED, folder.resolve("times").toString()));
+        if (batch.group() == Group.CORE || batch.group() == Group.INTEGRATION) {
+            // The checks should report first, and the nodes of a cluster must not miss their heartbeats.
+            command.addAll(List.of("nice", "-n", "3"));
+        }
+        command.add(jdkTool("java"));
+        command.addAll(batch.javaArguments(main, folder));
+        return command;
+    }
+
+    boolean hasExited() {
+        return !family.head().isAlive();
+    }
+
+    int status() {
+        return family.head().exitValue();
+    }
+
+    /** Returns the results since the last call. */
+    List<ClassResult> poll() throws IOException {
+        // The results are read first, so that no activity of a class arrives after its end.
+        var ended = results.next().stream().map(ClassResult::fromLine).toList();
+        for (var line : activities.next()) {
+            var activity = Activity.fromLine(line);
+            busy.put(activity.name(), new Begun(activity));
+        }
+        for (var result : ended) {
+            busy.remove(result.name());
+            idle = new Begun(BETWEEN_CLASSES);
+        }
+        return ended;
+    }
+
+    List<Activity> activities() {
+        return busy.values().stream().map(Begun::activity).toList();
+    }
+
+    /** Returns an activity that has outlasted its timeout. */
+    Optional<Activity> overdue() {
+        return (busy.isEmpty() ? List.of(idle) : busy.values())
+                .stream()
+                        .filter(begun -> System.nanoTime() - begun.nanos()
+                                > limit(begun.activity()).toNanos())
+                        .map(Begun::activity)
+                        .findFirst();
+    }
+
+    Duration limit(Activity activity) {
+        return activity.ownTimeout().compareTo(timeout) > 0 ? activity.ownTimeout() : timeout;
+    }
+
+    /** Describes a hang, with the threads. */
+    String diagnose(Activity hung) throws IOException, InterruptedException {
+        return """
+                It did not end within %d s, so its JVM and all processes of that JVM are killed.
+                If it is only slow, give it a longer @Timeout, or run with -Dkontor.test.timeout=1h.
+                All threads are in %s
+                %s""".formatted(
+                limit(hung).toSeconds(), threads(), ThreadDumps.take(family.members(), threads(), hung.className()));
+    }
+
+    /** Kills the JVM if it still runs, and whatever it has left behind. */
+    void kill() {
+        family.kill();
+        RUNNING.remove(family);
+    }
+
+    String endOfLog() throws IOException {
+        var output = new String(Files.readAllBytes(log()), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        return String.join("\n", output.subList(Math.max(0, output.size() - LOG_TAIL), output.size()));
+    }
+
+    Duration processorTime() throws IOException {
+        return TIME.matcher(Files.readString(folder.resolve("times")))
+                .results()
+                .map(time ->
+                        Duration.ofMinutes(Long.parseLong(time.group(1))).plusSeconds(Long.parseLong(time.group(2))))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    Path log() {
+        return folder.resolve("output.log");
+    }
+
+    private Path threads() {
+        return folder.resolve("threads.txt");
+    }
+}
