@@ -21,6 +21,11 @@ final class RehearsalModel {
     /** The businesses whose warnings were printed: a test class rehearses the same ones many times. */
     private static final Set<List<String>> WARNED = ConcurrentHashMap.newKeySet();
 
+    /** Reading the class files takes longer than most rehearsals, and the next test of a thread usually has the same businesses. */
+    private static final ThreadLocal<Read> LAST = new ThreadLocal<>();
+
+    private record Read(List<Class<? extends Business>> businesses, ClassLoader loader, BusinessCode code) {}
+
     private RehearsalModel() {}
 
     static Model model(List<Class<? extends Business>> businesses) {
@@ -39,6 +44,25 @@ final class RehearsalModel {
     }
 
     static BusinessCode code(List<Class<? extends Business>> businesses) {
+        var code = construct(businesses);
+
+        code.refuseFutileWaits();
+        if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
+            code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
+            code.ineffectiveStatements().forEach(warning -> System.err.println("warning: " + warning));
+            code.policies().warnings().forEach(warning -> System.err.println("warning: " + warning));
+        }
+        return code;
+    }
+
+    private static BusinessCode construct(List<Class<? extends Business>> businesses) {
+        var loader = Thread.currentThread().getContextClassLoader();
+        var last = LAST.get();
+        if (last != null
+                && last.businesses().equals(businesses)
+                && last.loader().equals(loader)) {
+            return last.code().withNewInstances();
+        }
         var indexes = ServiceLoader.load(Index.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .toList();
@@ -46,14 +70,8 @@ final class RehearsalModel {
         if (!classes.contains(BuiltIn.class)) {
             classes.add(BuiltIn.class);
         }
-        var loader = Thread.currentThread().getContextClassLoader();
         var code = new BusinessCode(indexes, classes, name -> bytes(loader, name));
-        code.refuseFutileWaits();
-        if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
-            code.outsideCalls().forEach(call -> System.err.println("warning: " + call));
-            code.ineffectiveStatements().forEach(warning -> System.err.println("warning: " + warning));
-            code.policies().warnings().forEach(warning -> System.err.println("warning: " + warning));
-        }
+        LAST.set(new Read(List.copyOf(businesses), loader, code));
         return code;
     }
 

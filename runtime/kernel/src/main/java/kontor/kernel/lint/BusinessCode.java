@@ -2,12 +2,12 @@ package kontor.kernel.lint;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.Deployment;
@@ -30,17 +30,31 @@ import org.jspecify.annotations.Nullable;
 
 /** Businesses with the analysis of their class files: the model, and each rule's effects, words and waits. */
 public final class BusinessCode {
-    private final Wires wires;
+    private final Analysis analysis;
     private final Model model;
-    private final List<Need> needs;
+
     private final Policies policies;
-    private final Map<String, EagerResource> eagerResources = new LinkedHashMap<>();
+    private final Map<String, EagerResource> eagerResources;
     private final RuleFacts facts;
-    private final Supplier<OutsideScan> scan;
+
     private @Nullable List<OutsideCall> outside;
 
     /** A wait in a rule's code that no message can end. */
     public record FutileWait(String rule, String type, String problem) {}
+
+    /** What the class files show, which is the same for all instances of the businesses. */
+    private record Analysis(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> businesses,
+            Function<String, byte @Nullable []> classes,
+            List<Need> needs,
+            Set<String> awaited,
+            Set<String> withoutUndo) {
+        Model addTo(Model built) {
+            return built.in(new Deployment("", 0, Lineage.NONE, Map.of(), awaited))
+                    .withoutUndoIn(withoutUndo);
+        }
+    }
 
     /**
      * Reads businesses. Refused with KON-11xx if they are inconsistent.
@@ -51,23 +65,56 @@ public final class BusinessCode {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> businesses,
             Function<String, byte @Nullable []> classes) {
-        this.wires = new Wires(
+        var wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
         var files = new ClassFiles(classes);
-        this.facts = new RuleFacts(new RuleCode(files), wires);
+        this.facts = new RuleFacts(files, wires);
         var own = BusinessClasses.of(businesses, files);
-        this.needs = NeedScan.of(
+        var needs = NeedScan.of(
                 own,
                 businesses.stream()
                         .filter(type -> type != BuiltIn.class)
                         .findFirst()
                         .map(Class::getClassLoader)
                         .orElse(null));
-        this.scan = () -> new OutsideScan(businesses, classes);
-        this.model = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll)
-                .in(new Deployment("", 0, Lineage.NONE, Map.of(), WaitScan.awaited(own, wires)))
-                .withoutUndoIn(facts.undos().rulesWithoutUndo(own));
+        this.eagerResources = new LinkedHashMap<>();
+        var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll);
+        this.analysis = new Analysis(
+                indexes,
+                businesses,
+                classes,
+                needs,
+                WaitScan.awaited(own, wires),
+                facts.undos().rulesWithoutUndo(own));
+        this.model = analysis.addTo(built);
         this.policies = new Policies(model);
+    }
+
+    private BusinessCode(BusinessCode known, Model built, Map<String, EagerResource> eagerResources) {
+        this.analysis = known.analysis;
+        this.facts = known.facts;
+        this.eagerResources = eagerResources;
+        this.model = analysis.addTo(built);
+        this.policies = new Policies(model);
+    }
+
+    /** Constructs the businesses again. Their class files are read again only if the new instances have other rules. */
+    @ApiStatus.Internal
+    public BusinessCode withNewInstances() {
+        var bodies = new HashSet<RuleFacts.Body>();
+        var resources = new LinkedHashMap<String, EagerResource>();
+        var built = ModelBuilder.buildNaming(
+                analysis.indexes(),
+                analysis.businesses(),
+                (rule, lambda) -> {
+                    var body = new RuleFacts.Body(rule, lambda.getClass());
+                    bodies.add(body);
+                    return facts.fingerprints().getOrDefault(body, "");
+                },
+                resources::putAll);
+        return bodies.equals(facts.fingerprints().keySet())
+                ? new BusinessCode(this, built, resources)
+                : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes());
     }
 
     private static Class<?> vocabulary(Index index) {
@@ -99,7 +146,7 @@ public final class BusinessCode {
 
     /** Returns the names that the code expects in the configuration. */
     public List<Need> needs() {
-        return needs;
+        return analysis.needs();
     }
 
     /** Returns the places that would behave differently on replay. */
@@ -113,7 +160,7 @@ public final class BusinessCode {
      */
     public synchronized List<OutsideCall> outsideCalls() {
         if (outside == null) {
-            var reading = scan.get();
+            var reading = new OutsideScan(analysis.businesses(), analysis.classes());
             var all = new ArrayList<>(reading.loading());
             for (var rule : model.rules()) {
                 var lambda = facts.lambda(rule);

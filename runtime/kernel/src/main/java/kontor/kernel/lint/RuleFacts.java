@@ -2,11 +2,13 @@ package kontor.kernel.lint;
 
 import java.lang.classfile.instruction.FieldInstruction;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.RuleModel;
@@ -14,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects what the code of each rule shows, while the model is built. */
 final class RuleFacts {
+    /** The built-in rules are the same in every release, and have more code than a small business. */
+    private static final Map<Class<?>, Analysis> BUILT_IN = new ConcurrentHashMap<>();
+
+    private final Map<Class<?>, Analysis> builtIn;
     private final RuleCode code;
     private final Wires wires;
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
@@ -21,22 +27,48 @@ final class RuleFacts {
     private final Map<String, CheckThenAct.Finding> races = new HashMap<>();
     private final Map<String, Object> lambdas = new HashMap<>();
     private final Map<String, List<String>> mistakes = new HashMap<>();
+    private final Map<Body, String> fingerprints = new HashMap<>();
     private final UndoScan undos = new UndoScan();
+
+    /** The code of a rule. All lambdas of one class have the same instructions. */
+    record Body(String rule, Class<?> lambda) {}
 
     record Facts(List<Flow.Does> does, Set<String> words, List<WaitScan.Wait> waits) {
         static final Facts NONE = new Facts(List.of(), Set.of(), List.of());
     }
 
-    RuleFacts(RuleCode code, Wires wires) {
-        this.code = code;
+    private record Analysis(
+            String fingerprint,
+            Facts facts,
+            List<DeterminismLint.Finding> findings,
+            CheckThenAct.@Nullable Finding race,
+            UndoScan.Calls undos) {}
+
+    RuleFacts(ClassFiles files, Wires wires) {
+        // A caller that withholds their class files or their vocabulary gets other results, which nobody else may see.
+        boolean seesBuiltIn =
+                wires.hasBuiltIn() && files.type(BuiltIn.class.getName().replace('.', '/')) != null;
+        this.builtIn = seesBuiltIn ? BUILT_IN : new HashMap<>();
+        this.code = new RuleCode(files);
         this.wires = wires;
     }
 
     /** Reads a rule's lambda, and returns its fingerprint. */
     String read(String rule, Object lambda) {
         lambdas.put(rule, lambda);
-        var reading = code.read(lambda);
-        var fingerprint = analyze(reading);
+        var analysis = lambda.getClass().getNestHost() == BuiltIn.class
+                ? builtIn.computeIfAbsent(lambda.getClass(), _ -> analyze(code.read(lambda)))
+                : analyzeOwn(rule, code.read(lambda));
+        var fingerprint = analysis.fingerprint();
+        fingerprints.put(new Body(rule, lambda.getClass()), fingerprint);
+        findings.addAll(analysis.findings());
+        byFingerprint.put(fingerprint, analysis.facts());
+        races.computeIfAbsent(fingerprint, _ -> analysis.race());
+        undos.add(fingerprint, analysis.undos());
+        return fingerprint;
+    }
+
+    private Analysis analyzeOwn(String rule, RuleCode.Reading reading) {
         if (!rule.startsWith(BuiltIn.class.getSimpleName() + ".")) {
             var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
             mistakes.put(
@@ -44,10 +76,10 @@ final class RuleFacts {
                     Stream.concat(captured, UnthrownRefusals.in(rule, reading.methods()).stream())
                             .toList());
         }
-        return fingerprint;
+        return analyze(reading);
     }
 
-    private String analyze(RuleCode.Reading rule) {
+    private Analysis analyze(RuleCode.Reading rule) {
         var words = new TreeSet<String>();
         var waits = new ArrayList<WaitScan.Wait>();
         for (var method : rule.methods()) {
@@ -61,16 +93,17 @@ final class RuleFacts {
                         }
                     }));
         }
-        findings.addAll(rule.findings());
-        var fingerprint = rule.fingerprint();
-        byFingerprint.put(fingerprint, new Facts(rule.does(wires), words, waits));
-        races.computeIfAbsent(fingerprint, _ -> rule.checkThenAct());
-        undos.read(fingerprint, rule.methods());
-        return fingerprint;
+        var facts = new Facts(List.copyOf(rule.does(wires)), Collections.unmodifiableSet(words), waits);
+        return new Analysis(
+                rule.fingerprint(), facts, rule.findings(), rule.checkThenAct(), UndoScan.Calls.in(rule.methods()));
     }
 
     List<String> mistakes(RuleModel rule) {
         return mistakes.getOrDefault(rule.name(), List.of());
+    }
+
+    Map<Body, String> fingerprints() {
+        return fingerprints;
     }
 
     UndoScan undos() {

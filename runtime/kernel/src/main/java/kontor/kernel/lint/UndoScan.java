@@ -13,11 +13,19 @@ final class UndoScan {
     private final Set<String> without = new HashSet<>();
     private final Set<String> attributed = new HashSet<>();
 
-    void read(String fingerprint, List<Method> methods) {
-        var calling =
-                methods.stream().filter(method -> callsUndo(method.model())).toList();
-        calling.forEach(method -> attributed.add(name(method.key().owner(), method.model())));
-        if (calling.isEmpty() && !methods.isEmpty()) {
+    /** The methods of a rule that call {@code undo}. Nothing is known about a rule whose code could not be read. */
+    record Calls(List<String> callers, boolean isKnown) {
+        static Calls in(List<Method> methods) {
+            var callers = methods.stream()
+                    .filter(method -> callsUndo(method.model()))
+                    .map(method -> name(method.key().owner(), method.model()));
+            return new Calls(callers.toList(), !methods.isEmpty());
+        }
+    }
+
+    void add(String fingerprint, Calls calls) {
+        attributed.addAll(calls.callers());
+        if (calls.callers().isEmpty() && calls.isKnown()) {
             without.add(fingerprint);
         }
     }

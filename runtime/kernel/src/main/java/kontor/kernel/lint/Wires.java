@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import kontor.sdk.builtin.$;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Relation;
 import kontor.sdk.words.Verb;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Wires {
     private final Map<String, String> names = new HashMap<>();
     private final Map<String, Object> members = new HashMap<>();
+    private final boolean hasBuiltIn;
 
     /**
      * Reads vocabularies.
@@ -25,6 +27,7 @@ public final class Wires {
      * @param vocabularies their generated classes {@code $}
      */
     public Wires(Collection<Class<?>> vocabularies) {
+        hasBuiltIn = vocabularies.contains($.class);
         for (var vocabulary : vocabularies) {
             for (var field : vocabulary.getFields()) {
                 if (Modifier.isStatic(field.getModifiers())) {
@@ -32,6 +35,10 @@ public final class Wires {
                 }
             }
         }
+    }
+
+    boolean hasBuiltIn() {
+        return hasBuiltIn;
     }
 
     private void noun(Field field) {
