@@ -184,7 +184,8 @@ class CronReferenceTest {
                 new Text<>(name + "-" + other, date -> {
                     var end = DayOfWeek.of(other == 0 ? 7 : other);
                     int length = (end.getValue() - named.getValue() + 7) % 7;
-                    return day == 0 && other == 7
+                    // The name stands for 0, so sun-7 is the whole week, as 0-7 is.
+                    return (named == DayOfWeek.SUNDAY && other == 7)
                             || (date.getDayOfWeek().getValue() - named.getValue() + 7) % 7 <= length;
                 });
             case 3 -> new Text<>(day + "L", date -> date.equals(date.with(TemporalAdjusters.lastInMonth(named))));
@@ -196,7 +197,7 @@ class CronReferenceTest {
         };
     }
 
-    @SeededTest(14)
+    @SeededTest({14, 1618672471})
     void everyDayIsOneThatTheFieldsName(long seed) {
         random.setSeed(seed);
         var from = LocalDate.of(2027, 1, 1);
