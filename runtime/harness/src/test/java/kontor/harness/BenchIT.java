@@ -4,12 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The whole command on the packaged jar, too short to measure anything. */
+@Execution(ExecutionMode.CONCURRENT)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BenchIT {
+    /** The tests of runtime/dist train this start-up cache. A JVM that finds none starts without it. */
+    private static final Path CACHE = Path.of("../node/target/kontor-node.aot").toAbsolutePath();
+
+    private static final String JVM = "--jvm=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:aot*=off,cds*=off"
+            + (CACHE.toString().contains(" ") ? "" : " -XX:AOTCache=" + CACHE);
+
     @Test
     void trackDrivesARealNodeAndItsCountersAddUp(@TempDir Path folder) {
         var command = Command.run(
@@ -19,7 +32,7 @@ class BenchIT {
                 "--seconds=0.3",
                 "--warm-up=0",
                 "--connections=4",
-                "--jvm=-XX:TieredStopAtLevel=1",
+                JVM,
                 "--data=" + folder);
 
         assertThat(command.exitCode()).as(command.err()).isZero();
@@ -52,7 +65,7 @@ class BenchIT {
                 "--seconds=0.3",
                 "--warm-up=0",
                 "--connections=4",
-                "--jvm=-XX:TieredStopAtLevel=1",
+                JVM,
                 "--data=" + folder);
 
         assertThat(command.exitCode()).as(command.err()).isZero();
@@ -62,8 +75,7 @@ class BenchIT {
 
     @Test
     void importCreatesAllRowsAndReportsTheBytesThatStayWithoutTheLogs(@TempDir Path folder) {
-        var command =
-                Command.run("import", "--json", "--size=500", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+        var command = Command.run("import", "--json", "--size=500", JVM, "--data=" + folder);
 
         assertThat(command.exitCode()).as(command.err()).isZero();
         assertThat(command.out()).contains("500 created and 500 stored", "500 unchanged and 500 stored");
@@ -92,7 +104,7 @@ class BenchIT {
                 "--rounds=2",
                 "--seconds=0.5",
                 "--warm-up=0",
-                "--jvm=-XX:TieredStopAtLevel=1",
+                JVM,
                 "--data=" + openToPostgres(folder));
 
         assertThat(command.exitCode()).as(command.err()).isZero();
@@ -104,6 +116,7 @@ class BenchIT {
     }
 
     @Test
+    @Order(0) // It mostly waits, so the others run beside it.
     void aRollingRestartUnderLoadFailsNoRequestAndIsPlotted(@TempDir Path folder) {
         var command = Command.run(
                 "rolling",
@@ -111,11 +124,12 @@ class BenchIT {
                 "--store=postgres",
                 "--load=open",
                 "--rate=50",
+                "--shards=16",
                 "--seconds=1",
                 "--pause=2",
                 "--connections=16",
                 "--warm-up=0",
-                "--jvm=-XX:TieredStopAtLevel=1",
+                JVM,
                 "--data=" + openToPostgres(folder),
                 "--plots=" + folder.resolve("plots"));
 
@@ -132,8 +146,7 @@ class BenchIT {
 
     @Test
     void gateServesEachCallOnceAndFiveAtATime(@TempDir Path folder) {
-        var command =
-                Command.run("gate", "--size=50", "--warm-up=0", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+        var command = Command.run("gate", "--size=50", "--warm-up=0", JVM, "--data=" + folder);
 
         assertThat(command.exitCode()).as(command.err()).isZero();
         assertThat(command.out()).contains("the partner's time", "50 of 50 calls served exactly once");
@@ -141,7 +154,7 @@ class BenchIT {
 
     @Test
     void restoreVerifiesAllRowsOfBothBackups(@TempDir Path folder) {
-        var command = Command.run("restore", "--size=100", "--jvm=-XX:TieredStopAtLevel=1", "--data=" + folder);
+        var command = Command.run("restore", "--size=100", JVM, "--data=" + folder);
 
         assertThat(command.exitCode()).as(command.err()).isZero();
         assertThat(command.out().lines().filter(line -> line.contains("100 rows verified")))

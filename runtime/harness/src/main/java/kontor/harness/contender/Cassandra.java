@@ -47,13 +47,14 @@ public final class Cassandra implements StoreServer {
     }
 
     @Override
-    public Kontor cluster(Build build, int size, List<Path> businesses, Path folder) {
+    public Kontor cluster(Build build, int size, List<Path> businesses, Path folder, Path conf) {
         var ports = Stream.generate(FreePorts::one).limit(size).toList();
         var seeds = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         var keyspace = "bench_" + ++keyspaces;
         var nodes = new ArrayList<Node>();
         for (int port : ports) {
             var environment = Map.ofEntries(
+                    Map.entry("KONTOR_CONF", conf.toString()),
                     Map.entry("KONTOR_STORE", "cassandra"),
                     Map.entry(
                             "KONTOR_CASSANDRA_CONTACT_POINTS",

@@ -25,11 +25,13 @@ public final class PostgresStore implements StoreServer {
     }
 
     @Override
-    public Kontor cluster(Build build, int size, List<Path> businesses, Path folder) {
+    public Kontor cluster(Build build, int size, List<Path> businesses, Path folder, Path conf) {
         var schema = "bench_" + ++schemas;
         var nodes = new ArrayList<Node>();
         for (int i = 0; i < size; i++) {
             var environment = Map.of(
+                    "KONTOR_CONF",
+                    conf.toString(),
                     "KONTOR_STORE",
                     "postgres",
                     "KONTOR_POSTGRES_URL",

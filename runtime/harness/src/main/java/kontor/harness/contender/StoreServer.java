@@ -9,7 +9,7 @@ public interface StoreServer extends AutoCloseable {
     String settings();
 
     /** Starts a cluster of so many nodes. */
-    Kontor cluster(Build build, int size, List<Path> businesses, Path folder);
+    Kontor cluster(Build build, int size, List<Path> businesses, Path folder, Path conf);
 
     @Override
     void close();

@@ -61,7 +61,11 @@ final class Lineup implements AutoCloseable {
 
     Kontor cluster(StoreServer server, Build build, int nodes, List<Path> businesses) {
         session.report.progress("starting " + Text.count(nodes, "node"));
-        return add(server.cluster(build, nodes, businesses, folder("nodes")));
+        var folder = folder("nodes");
+        var shards = session.options.shards;
+        var conf = Folders.write(
+                folder.resolve("kontor.conf"), shards == null ? "kontor {}" : "kontor.shards = " + shards);
+        return add(server.cluster(build, nodes, businesses, folder, conf));
     }
 
     /** Starts the peers that were asked for. */
