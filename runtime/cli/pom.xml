@@ -15,7 +15,7 @@
 
   <properties>
     <!-- Many tests wait for a node. -->
-    <kontor.test.classes>3</kontor.test.classes>
+    <kontor.test.classes>4</kontor.test.classes>
   </properties>
 
   <dependencies>
@@ -107,36 +107,7 @@
           <artifactId>kontor-vocabulary</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-saas</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-shop</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-patterns</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-newsletter</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-marketplace</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>kontor</groupId>
-          <artifactId>kontor-examples-apifirst</artifactId>
-          <scope>test</scope>
-        </dependency>
+        <!-- No example businesses: every node of a test would load them beside its own, and create their tables. -->
         <dependency>
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>

@@ -152,7 +152,7 @@
                   <fileset dir="${root}/runtime/repository/target" includes="repository/**" />
                   <fileset dir="${root}" includes="business-examples/**" excludes="**/target/** **/src/test/** **/pom.xml **/client/**" />
                 </copy>
-                <copy todir="${folder}/lib" file="${node.jar}" />
+                <copy todir="${folder}/lib" file="${node.jar}" preservelastmodified="true" />
                 <copy todir="${folder}/business-examples">
                   <fileset dir="${root}/business-examples" includes="*/target/*-${project.version}.jar" />
                   <regexpmapper from="^([^/]+)/target/(.+)$$" to="\1/\2" handledirsep="true" />

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A store that has run an example next to its own business is opened without the example. */
 @Tag("slow")
 class RemovedExamplesTest {
-    // The shipped examples are on the tests' class path, so they could not be removed.
+
     private static final Sources EXAMPLE = Sources.of("rental", "Rental")
             .type("rental.Kayak", "@Noun public record Kayak(String id) { @Verb public record Hired(String id) {} }")
             .type("rental.Rental", """

@@ -6,12 +6,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import kontor.examples.saas.AcmeAnalytics;
-import kontor.examples.vocabulary.$;
-import kontor.node.Businesses;
-import kontor.sdk.Business;
-import kontor.sdk.Do;
-import kontor.sdk.Rule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,18 +32,6 @@ class UsageTest {
                 .containsPattern("Examples?:\\s+./kontor " + command + "|then");
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 100);
         assertThat(help.out().lines()).noneMatch(line -> line.contains("./kontor") && line.contains(" ; "));
-    }
-
-    @Test
-    void aStartSuggestsTheSignUpOnlyOfTheExample() {
-        assertThat(RunCommand.hints(Businesses.of(List.of(AcmeAnalytics.class))))
-                .contains("/db/Account/");
-        assertThat(RunCommand.hints(Businesses.of(List.of(OwnSignUp.class)))).doesNotContain("/db/Account/");
-    }
-
-    /** Hears the verb of the example, and makes no account. */
-    public static final class OwnSignUp implements Business {
-        final Rule signup = Do.on($.Customer.signup, _ -> {});
     }
 
     @Test

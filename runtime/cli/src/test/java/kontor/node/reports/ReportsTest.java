@@ -40,7 +40,6 @@ final class ReportsTest {
     private static final Sources SHOP =
             Sources.of("hire", "Hire").type("hire.Hire", "public final class Hire implements Business {}");
 
-    // The examples on the class path have a noun Customer.
     private static final Sources FIRST = SHOP.type("hire.Renter", """
                     @Noun public record Renter(String id, @Personal String name, String city, @Nullable String nickname, List<Address> addresses) {
                         public record Address(@Personal String street, String zip) {}

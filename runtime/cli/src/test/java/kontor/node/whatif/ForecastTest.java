@@ -71,7 +71,6 @@ class ForecastTest {
         return days;
     }
 
-    // The examples on the class path run beside the yard.
     private static List<JsonNode> own(JsonNode part) {
         return part.get("rules")
                 .valueStream()

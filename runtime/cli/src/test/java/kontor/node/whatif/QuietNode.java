@@ -16,8 +16,8 @@ import kontor.node.config.NodeConfig;
 import kontor.store.journal.StoreExtension;
 
 /**
- * A node in this process whose schedules run only when a test asks for it. The examples on the class path run beside every business, and their hourly
- * and daily ticks would otherwise add messages to a test, depending on the time of day.
+ * A node in this process whose schedules run only when a test asks for it. Their ticks would otherwise
+ * add messages to a test, depending on the time of day.
  */
 final class QuietNode implements AutoCloseable {
     private static final String FEW_SHARDS = "kontor.shards = 8";

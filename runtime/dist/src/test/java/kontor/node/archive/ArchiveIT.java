@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.node.process.StartUpCache;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +51,7 @@ class ArchiveIT {
     @Test
     void oneCommandRunsTheExamples() throws Exception {
         var command = List.of(home.resolve("bin/kontor").toString(), "run");
-        var node = start(command, Map.of());
+        var node = start(command, Map.of("KONTOR_JAVA_OPTS", StartUpCache.launcherOptions()));
         for (var story : stories()) {
             assertThat(run(List.of(story.toString()), Map.of("KONTOR_URL", "http://127.0.0.1:" + port)))
                     .contains("All as expected");

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import kontor.node.TestNode;
+import kontor.node.process.StartUpCache;
 import kontor.node.transfer.Clinic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -28,7 +29,7 @@ class LocaleIT {
                 "KONTOR_JAVA_HOME",
                 System.getProperty("java.home"),
                 "KONTOR_JAVA_OPTS",
-                "-XX:TieredStopAtLevel=1 -XX:AOTMode=off",
+                StartUpCache.launcherOptions(),
                 "KONTOR_URL",
                 url,
                 "AT",

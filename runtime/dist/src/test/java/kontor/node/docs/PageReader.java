@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import kontor.node.Patience;
 import kontor.node.docs.Document.Block;
+import kontor.node.process.StartUpCache;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ final class PageReader implements AutoCloseable {
 
     /** Maven and the JVM of its tests exit before the C2 compiler pays off. */
     private static final String QUICK_START =
-            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -DargLine=-XX:TieredStopAtLevel=1";
+            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions"
+                    + " -XX:-BytecodeVerificationRemote -DargLine=-XX:TieredStopAtLevel=1";
 
     private final Path folder;
     private final Map<String, String> variables = new HashMap<>();
@@ -179,7 +181,7 @@ final class PageReader implements AutoCloseable {
         variables.put("PATH", archive.resolve("bin") + File.pathSeparator + inherited.get("PATH"));
         variables.put("MAVEN_OPTS", inherited.getOrDefault("MAVEN_OPTS", "") + " " + QUICK_START + " " + local);
         variables.put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
-        variables.put("KONTOR_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=0 " + local);
+        variables.put("KONTOR_JAVA_OPTS", StartUpCache.launcherOptions() + " -XX:SoftRefLRUPolicyMSPerMB=0 " + local);
         variables.put("KONTOR_HTTP_PORT", Integer.toString(port));
         variables.put("KONTOR_URL", "http://localhost:" + port);
         return variables;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import kontor.node.process.StartUpCache;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,6 @@ class ReadmeIT {
                 "KONTOR_JAVA_HOME",
                 System.getProperty("java.home"),
                 "KONTOR_JAVA_OPTS",
-                "-Xmx512m -XX:AOTMode=off -XX:TieredStopAtLevel=1");
+                StartUpCache.launcherOptions());
     }
 }

@@ -13,10 +13,12 @@ import java.util.Map;
 import kontor.node.change.ClinicYear;
 import kontor.node.change.Operator;
 import kontor.testkit.cassandra.CassandraServer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link ClinicYear} on real processes. Each jar takes the place of the one before, so that only the store has the old code. */
+@Order(Order.DEFAULT + 2) // It reuses the Cassandra of ClusterChaosIT.
 class ClinicYearIT {
     @TempDir
     Path folder;
@@ -72,12 +74,9 @@ class ClinicYearIT {
         var jar = year.firstJar();
         // Ten hand-overs of 128 shards would take most of the time.
         Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = 12");
-        try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
-            cassandra.start();
-            try (var cluster =
-                    ClusterProcesses.start(folder, cassandra.address().getPort(), 3, List.of(jar), "clinic")) {
-                pass(year, cluster, jar);
-            }
+        try (var cluster = ClusterProcesses.start(
+                folder, CassandraServer.shared().address().getPort(), 3, List.of(jar), "clinic")) {
+            pass(year, cluster, jar);
         }
     }
 

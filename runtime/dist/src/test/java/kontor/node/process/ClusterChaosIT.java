@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes and a Cassandra as processes, under load; what can fail fails. */
 @UsesCluster
-@Order(0) // The longest test of the module.
+@Order(Order.DEFAULT + 1) // The tests that share a Cassandra come last, so that it does not idle beside the others.
 class ClusterChaosIT extends ClusterUnderLoad {
     /** Seconds without Cassandra: longer than any time-out. */
     private static final int AWAY = Chaos.size(20, 60);
@@ -36,15 +36,13 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @BeforeAll
     void start() throws IOException {
-        cassandra = CassandraServer.create(folder.resolve("cassandra"));
-        cassandra.start();
+        cassandra = CassandraServer.shared();
         startNodes(folder, ClusterStore.cassandra(cassandra.address().getPort(), "chaos"), NODES);
     }
 
     @AfterAll
     void stop() {
         stopNodes();
-        cassandra.close();
     }
 
     @Test

@@ -37,6 +37,15 @@ final class ClusterProcesses implements AutoCloseable {
 
     private ClusterProcesses() {}
 
+    /** Returns the JVM flags of a member, in a list to which the caller may add. */
+    static List<String> flags() {
+        var flags = new ArrayList<>(NodeProcess.FLAGS);
+        // The start-up cache lacks the classes of the drivers and of remoting. Single nodes verify those of Kontor.
+        flags.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        flags.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
+        return flags;
+    }
+
     /** Starts this many nodes, with the folder's {@code kontor.conf} if there is one, and waits until all are ready. */
     static ClusterProcesses start(Path folder, ClusterStore store, int count, List<Path> businesses)
             throws IOException {
@@ -78,8 +87,7 @@ final class ClusterProcesses implements AutoCloseable {
             if (store.needsSeeds()) {
                 environment.put("KONTOR_CLUSTER_SEEDS", seeds);
             }
-            var own = new ArrayList<>(NodeProcess.FLAGS);
-            own.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
+            var own = flags();
             own.add("-Dpekko.remote.artery.bind.port=" + binds.get(i));
             nodes.add(NodeProcess.launch(
                     Files.createDirectories(folder.resolve("node-" + i)), businesses, environment, own));

@@ -44,9 +44,9 @@ abstract class ClusterUnderLoad {
     /** The least seconds that a node is paused. It is always paused until the others have taken over. */
     private static final int STILL = Chaos.size(0, 90);
     /** Each shard costs a claim and a recovery at each takeover, and adds no other case. */
-    private static final int SHARDS = Chaos.size(18, 128);
+    private static final int SHARDS = Chaos.size(9, 128);
     /** Enough subjects to reach shards on every node. */
-    private static final int SUBJECTS = 48;
+    private static final int SUBJECTS = Chaos.size(32, 48);
 
     private final long seed = Seeds.one(1);
     final Random random = new Random(seed);

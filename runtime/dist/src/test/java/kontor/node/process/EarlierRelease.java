@@ -30,7 +30,8 @@ record EarlierRelease(Path jar, List<Path> libraries) {
      * with. That needs neither a build nor the history of git.
      */
     static EarlierRelease stored(String commit, Path scratch) throws IOException, InterruptedException {
-        var released = NodeProcess.ROOT.resolve("runtime/compatibility/released").resolve(commit);
+        var released =
+                NodeProcess.ROOT.resolve("runtime/compatibility/released").resolve(commit);
         var jars = new ArrayList<>(List.of(released.resolve("node.jar")));
         try (var own = Files.list(released.resolve("libraries"))) {
             own.sorted().forEach(jars::add);
@@ -67,7 +68,8 @@ record EarlierRelease(Path jar, List<Path> libraries) {
                     + ". It is built from the history of git, which a shallow clone lacks (git fetch --unshallow);"
                     + " or name an installation of it with -D" + property + "=FOLDER\n" + output);
         }
-        return new EarlierRelease(jar, List.of(library(home, "vocabulary", version), library(home, "sdk", version), jar));
+        return new EarlierRelease(
+                jar, List.of(library(home, "vocabulary", version), library(home, "sdk", version), jar));
     }
 
     private static String build(String commit, Path sources) throws IOException, InterruptedException {
@@ -84,9 +86,7 @@ record EarlierRelease(Path jar, List<Path> libraries) {
     /** Compiles a business, with the package {@code words} next to it, as its author did with this release. */
     Path business(Path folder, String name, Path source) throws IOException {
         var classes = Files.createDirectories(folder.resolve(name));
-        var classPath = libraries.stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+        var classPath = libraries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         var arguments = new ArrayList<>(List.of("-parameters", "-proc:full", "-d", classes.toString()));
         arguments.addAll(List.of("-cp", classPath, source.toString()));
         try (var words = Files.list(source.resolveSibling("words"))) {

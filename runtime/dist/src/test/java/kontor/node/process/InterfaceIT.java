@@ -100,7 +100,7 @@ class InterfaceIT {
                         offered.toString())
                 .redirectErrorStream(true);
         builder.environment().put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("KONTOR_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("KONTOR_JAVA_OPTS", StartUpCache.launcherOptions());
         builder.environment().put("no_proxy", "127.0.0.1");
         var process = builder.start();
         var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

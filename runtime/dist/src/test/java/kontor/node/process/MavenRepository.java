@@ -29,14 +29,23 @@ final class MavenRepository {
         var jar = FOLDER.resolve(parts.get(0).replace('.', '/'), parts.get(1), parts.get(2), name);
         if (!Files.exists(jar)) {
             var output = fetch(coordinates);
-            assertThat(jar).as("Maven was asked for %s, and printed:%n%s", coordinates, output).exists();
+            assertThat(jar)
+                    .as("Maven was asked for %s, and printed:%n%s", coordinates, output)
+                    .exists();
         }
         return jar;
     }
 
     private static String fetch(String coordinates) throws IOException, InterruptedException {
         var builder = new ProcessBuilder(
-                        "mvn", "-q", "-B", "-N", "dependency:get", "-Dtransitive=false", "-Dartifact=" + coordinates, "-Dmaven.repo.local=" + FOLDER)
+                        "mvn",
+                        "-q",
+                        "-B",
+                        "-N",
+                        "dependency:get",
+                        "-Dtransitive=false",
+                        "-Dartifact=" + coordinates,
+                        "-Dmaven.repo.local=" + FOLDER)
                 .directory(NodeProcess.ROOT.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));

@@ -36,6 +36,7 @@ final class NodeProcess implements AutoCloseable {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1");
 
+    private static final String LAUNCHERS_FLAGS = "@" + ROOT.resolve("runtime/dist/src/lib/java.options");
     private static final Duration START = Patience.LONG;
     private static final int RESTARTS = 3;
     /** The shards were not ready in time, the other nodes did not answer, or Cassandra did not: as the last words, not as a warning. */
@@ -95,7 +96,7 @@ final class NodeProcess implements AutoCloseable {
         var command = new ArrayList<>(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(FLAGS);
-        command.add("-XX:+UseCompactObjectHeaders");
+        command.add(LAUNCHERS_FLAGS);
         command.addAll(StartUpCache.flags());
         command.addAll(List.of("-jar", JAR.toString()));
         command.addAll(arguments);
@@ -147,10 +148,8 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private Process launch() throws IOException {
-        var command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseCompactObjectHeaders",
-                "-Djdk.trackAllThreads=false"));
+        var command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), LAUNCHERS_FLAGS));
         command.addAll(flags);
         command.addAll(List.of(
                 "-jar",

@@ -15,6 +15,7 @@ import kontor.node.access.Caller;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
+import kontor.seeds.Seeds;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
@@ -38,20 +39,13 @@ class RollingUpgradeIT {
     private static final Path TRIPS =
             NodeProcess.ROOT.resolve("runtime/dist/src/test/resources/upgrade/trips/Trips.java");
 
-    /** An earlier release has no start-up cache, and its own build has verified its classes. */
-    private static final List<String> UNVERIFIED = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
-
-    /** A node that a busy machine holds up for seconds is not dead. */
-    private static final List<String> TOLERANT = List.of(
-            "-Dpekko.cluster.failure-detector.acceptable-heartbeat-pause=10s",
-            "-Dpekko.cluster.split-brain-resolver.down-all-when-unstable=60s");
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final List<NodeProcess> retired = new ArrayList<>();
-    private final List<Integer> ports = Stream.generate(FreePorts::one).limit(NODES).toList();
+    private final List<Integer> ports =
+            Stream.generate(FreePorts::one).limit(NODES).toList();
     private final Bookings bookings = new Bookings();
     private final Assignments tasks = new Assignments();
     private EarlierRelease earlier;
@@ -154,9 +148,8 @@ class RollingUpgradeIT {
     }
 
     private static List<String> flags(Path jar) {
-        var flags = new ArrayList<>(NodeProcess.FLAGS);
-        flags.addAll(jar.equals(NodeProcess.JAR) ? StartUpCache.flags() : UNVERIFIED);
-        flags.addAll(Chaos.IS_LONG ? List.of() : TOLERANT);
+        var flags = ClusterProcesses.flags();
+        flags.addAll(jar.equals(NodeProcess.JAR) ? StartUpCache.flags() : List.of());
         return flags;
     }
 
@@ -199,7 +192,7 @@ class RollingUpgradeIT {
     }
 
     private void underLoad(ClusterUnderLoad.Fault upgrade) throws IOException {
-        long seed = System.nanoTime();
+        long seed = Seeds.one(1);
         say("seed " + seed + ", logs in " + folder);
         try (var clients = clients()) {
             load = new LoadDriver(clients, "upgrade", 3, seed).start(6);

@@ -14,10 +14,10 @@ import java.util.Map;
 import kontor.node.Patience;
 
 /**
- * The JVM's cache of a node's start (JEP 514), which halves the time of the many later starts. It is specific to one
- * jar and one JVM; any other JVM starts without it.
+ * The JVM's cache of a node's start (JEP 514), which halves the time of the many later starts. It is trained once for all tests, and
+ * fits any copy of the jar that has the same modification time.
  */
-final class StartUpCache {
+public final class StartUpCache {
     private static final Duration RECORDING = Patience.LONG;
     private static final String SIGNUP = """
             {"type":"Customer.signup","data":{"id":"c-1","email":"ada@example.com"}}""";
@@ -27,7 +27,19 @@ final class StartUpCache {
 
     /** The flags of a JVM that uses it. */
     static List<String> flags() {
-        return List.of("-XX:AOTCache=" + FILE, "-Xlog:aot=off,cds=off");
+        return List.of(
+                "-XX:AOTCache=" + FILE,
+                "-Xlog:aot*=off,cds*=off",
+                // A node that lives for seconds needs few of the methods that the training has compiled.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTReplayTraining");
+    }
+
+    /** The value of {@code KONTOR_JAVA_OPTS} with which the launcher uses it, and trains none of its own. */
+    public static String launcherOptions() {
+        // The launcher splits the value at spaces.
+        var cache = FILE.toString().contains(" ") ? List.of("-XX:AOTMode=auto") : flags();
+        return String.join(" ", NodeProcess.FLAGS) + " " + String.join(" ", cache);
     }
 
     private static Path made() {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import kontor.examples.vocabulary.$;
 import kontor.node.TestNode;
 import kontor.node.change.Operator;
+import kontor.node.language.words.$;
 import kontor.sdk.Business;
 import kontor.sdk.Lambdas.Task;
 import kontor.sdk.Retry;
@@ -28,7 +28,7 @@ final class Desk implements AutoCloseable {
 
     /** A run has two attempts. */
     public static final class Clerk implements Business {
-        final Rule work = on($.Customer.signup, one -> {
+        final Rule work = on($.Bell.rung, one -> {
                     BODIES.get(one.id()).run();
                 })
                 .retry(new Retry(2, Duration.ZERO, Duration.ZERO));
@@ -44,7 +44,7 @@ final class Desk implements AutoCloseable {
     String start(Task body) {
         var id = UUID.randomUUID().toString();
         BODIES.put(id, body);
-        return operator.send("Customer.signup", "{'id':'" + id + "','email':'ada@example.com'}");
+        return operator.send("Bell.rung", "{'id':'" + id + "','hall':'desk','number':1}");
     }
 
     JsonNode ended(String run) {

@@ -75,7 +75,8 @@ class ExamplesBacktestTest {
 
             var report = backtest(production, renamed(model));
 
-            System.err.println("seed " + Seeds.one(SEED) + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
+            System.err.println(
+                    "seed " + Seeds.one(SEED) + ": " + report.runs() + " runs, " + Json.of(report.notReproduced()));
             assertThat(report.differences()).isEmpty();
             if (Seeds.areFixed()) {
                 assertThat(report.runs()).isGreaterThan(500);
