@@ -77,8 +77,10 @@ final class Breaks {
         }
         add(lines, name + " extends", type.getSuperclass());
         type.getInterfaces().forEach(one -> add(lines, name + " implements " + one.getFullyQualifiedName(), one));
-        promised(type.getFields(), JApiField::getOldFieldOptional).forEach(one -> add(lines, name + "." + one.getName(), one));
-        promised(type.getConstructors(), JApiConstructor::getOldConstructor).forEach(one -> addWithParameters(lines, "new " + name, one));
+        promised(type.getFields(), JApiField::getOldFieldOptional)
+                .forEach(one -> add(lines, name + "." + one.getName(), one));
+        promised(type.getConstructors(), JApiConstructor::getOldConstructor)
+                .forEach(one -> addWithParameters(lines, "new " + name, one));
         promised(type.getMethods(), JApiMethod::getOldMethod).forEach(one -> {
             addWithParameters(lines, name + "." + one.getName(), one);
             // japicmp does not see the body of a default that overrides another interface's new default.

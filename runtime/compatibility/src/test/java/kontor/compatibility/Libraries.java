@@ -21,7 +21,8 @@ record Libraries(List<Path> jars, Surface surface) {
     private static final Path RELEASED = Path.of("released");
 
     /** The entries of the class path that have no classes of Kontor. */
-    static final List<Path> THIRD_PARTY = classPath().filter(entry -> !holds(entry, "kontor")).toList();
+    static final List<Path> THIRD_PARTY =
+            classPath().filter(entry -> !holds(entry, "kontor")).toList();
 
     static Libraries of(List<Path> jars) throws IOException {
         return new Libraries(jars, new Surface(jars));

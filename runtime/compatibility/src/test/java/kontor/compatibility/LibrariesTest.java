@@ -39,9 +39,10 @@ class LibrariesTest {
     void eachNewPublicTypeIsForAuthorsOrIsMarkedAsInternal() {
         var released = releases.values().stream().map(Libraries::surface).toList();
         assertThat(built.surface().growthSince(released))
-                .as("new public types outside the SDK, the client and the package kontor.testkit, which the next release"
-                        + " would make permanent. Make each package-private, or annotate it with @ApiStatus.Internal;"
-                        + " see docs/stability.md#new-types")
+                .as(
+                        "new public types outside the SDK, the client and the package kontor.testkit, which the next release"
+                                + " would make permanent. Make each package-private, or annotate it with @ApiStatus.Internal;"
+                                + " see docs/stability.md#new-types")
                 .isEmpty();
     }
 
@@ -67,6 +68,7 @@ class LibrariesTest {
     void aPackageThatAVersionMarksAsInternalMayChangeAfterIt() {
         assertThat(built.surface().types())
                 .contains("kontor.sdk.builtin.Invoice$Credit")
-                .noneMatch(type -> type.startsWith("kontor.kernel.run.agent.") || type.startsWith("kontor.sdk.spi.Backoff"));
+                .noneMatch(type ->
+                        type.startsWith("kontor.kernel.run.agent.") || type.startsWith("kontor.sdk.spi.Backoff"));
     }
 }

@@ -64,11 +64,11 @@ class ReleasedDataTest {
         recorded.json().withObject("/events").putObject("lost");
 
         assertThat(recorded.lostIn(store.answers()))
-                        .containsExactlyInAnyOrder(
-                                "entities.Card/c1.state.points was 7 and is 0",
-                                "entities.Card/c1.state.colour is gone",
-                                "histories.Card/c1 had 2 items and has 1",
-                                "runs." + run + ".state was \"waiting\" and is \"sleeping\"",
-                                "events.lost is gone");
+                .containsExactlyInAnyOrder(
+                        "entities.Card/c1.state.points was 7 and is 0",
+                        "entities.Card/c1.state.colour is gone",
+                        "histories.Card/c1 had 2 items and has 1",
+                        "runs." + run + ".state was \"waiting\" and is \"sleeping\"",
+                        "events.lost is gone");
     }
 }

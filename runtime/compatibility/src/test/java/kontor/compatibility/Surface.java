@@ -94,7 +94,10 @@ final class Surface {
     // The members of an interface are public even if no other package can name the interface.
     private boolean isPromisedMember(InnerClassInfo nested) {
         return (nested.has(AccessFlag.PUBLIC) || nested.has(AccessFlag.PROTECTED))
-                && nested.outerClass().map(Surface::nameOf).filter(this::isPromised).isPresent();
+                && nested.outerClass()
+                        .map(Surface::nameOf)
+                        .filter(this::isPromised)
+                        .isPresent();
     }
 
     private static Optional<InnerClassInfo> nesting(ClassModel type) {
@@ -107,7 +110,8 @@ final class Surface {
     private boolean isInInternalPackage(String name) {
         var info = name.substring(0, name.lastIndexOf('.') + 1) + "package-info";
         return has(info, INTERNAL)
-                || (!has(info, PublicApi.class.getName()) && INTERNAL_IN_PROSE.matcher(name).matches());
+                || (!has(info, PublicApi.class.getName())
+                        && INTERNAL_IN_PROSE.matcher(name).matches());
     }
 
     private boolean has(String name, String annotation) {

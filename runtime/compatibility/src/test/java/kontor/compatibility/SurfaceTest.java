@@ -20,12 +20,14 @@ class SurfaceTest {
     @Test
     void aNewTypeIsRefusedIfOtherPackagesCanNameIt() throws IOException {
         var next = version(Map.of(
-                "kontor.pekko.Engine", "public class Engine { public enum Gear {} protected class Part {} class Own {} }",
+                "kontor.pekko.Engine",
+                        "public class Engine { public enum Gear {} protected class Part {} class Own {} }",
                 "kontor.pekko.Hidden", "interface Hidden { record Member() {} }",
                 "kontor.testkit.postgres.Server", "public class Server {}"));
 
         assertThat(growth(engine("public class Engine {}"), next))
-                .containsExactly("kontor.pekko.Engine$Gear", "kontor.pekko.Engine$Part", "kontor.testkit.postgres.Server");
+                .containsExactly(
+                        "kontor.pekko.Engine$Gear", "kontor.pekko.Engine$Part", "kontor.testkit.postgres.Server");
     }
 
     @Test
@@ -104,8 +106,10 @@ class SurfaceTest {
 
     private static Path write(Path sources, String name, String text) throws IOException {
         int dot = name.lastIndexOf('.');
-        var head = " package %s; import org.jetbrains.annotations.ApiStatus.Internal; ".formatted(name.substring(0, dot));
+        var head =
+                " package %s; import org.jetbrains.annotations.ApiStatus.Internal; ".formatted(name.substring(0, dot));
         return Files.writeString(
-                sources.resolve(name.substring(dot + 1) + ".java"), name.endsWith("package-info") ? text + head : head + text);
+                sources.resolve(name.substring(dot + 1) + ".java"),
+                name.endsWith("package-info") ? text + head : head + text);
     }
 }

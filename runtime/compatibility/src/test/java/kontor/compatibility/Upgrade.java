@@ -115,7 +115,9 @@ final class Upgrade {
         try (var desk = new NodeClient(url, store.key(), PATIENCE)) {
             assertThat(desk.get(ApiPath.of("auth", "me")).toString()).contains("desk", "read:Member");
             if (hasPurses(recorded)) {
-                assertThat(purses(desk)).as("what the policy shows to the key's claim").isEqualTo(Map.of("p1", 35));
+                assertThat(purses(desk))
+                        .as("what the policy shows to the key's claim")
+                        .isEqualTo(Map.of("p1", 35));
             }
         }
     }
@@ -125,7 +127,9 @@ final class Upgrade {
         recorded.sleepingRuns().forEach(run -> node.post(ApiPath.of("runs", run, "wake")));
         recorded.sleepingRuns().forEach(run -> awaitEnd(node, run));
         if (hasPurses(recorded)) {
-            assertThat(purses(node)).as("the cents after the loan of 30 was undone").isEqualTo(Map.of("p0", 100, "p1", 5));
+            assertThat(purses(node))
+                    .as("the cents after the loan of 30 was undone")
+                    .isEqualTo(Map.of("p0", 100, "p1", 5));
         }
     }
 
@@ -136,7 +140,8 @@ final class Upgrade {
 
     private static Map<String, Integer> purses(NodeClient caller) {
         var rows = caller.get(ApiPath.of("db", "Purse")).get("items").valueStream();
-        return rows.collect(Collectors.toMap(row -> row.get("id").asText(), row -> row.at("/state/cents").asInt()));
+        return rows.collect(Collectors.toMap(
+                row -> row.get("id").asText(), row -> row.at("/state/cents").asInt()));
     }
 
     // Only releases that could store files have the card. Its photo is personal data, and so is encrypted.

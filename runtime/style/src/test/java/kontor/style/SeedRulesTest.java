@@ -27,7 +27,7 @@ class SeedRulesTest {
             Pattern.compile("runtime/(seeds|test-runner)/.*|.*/(ContractSeed|SeedRulesTest)\\.java");
 
     /** These start several processes, which takes too long for exploration. */
-    private static final Pattern UNEXPLORED = Pattern.compile("runtime/dist/.*|.*/CassandraRingTest\\.java");
+    private static final Pattern UNEXPLORED = Pattern.compile("runtime/dist/.*/process/.*|.*/CassandraRingTest\\.java");
 
     private static final Pattern PROPERTY = Pattern.compile("\"kontor\\.(default-)?seeds?\"");
     private static final Pattern USE = Pattern.compile("\\b(Seeds\\.(first|from|of|one)|ContractSeed\\.givenOr)\\(");
@@ -45,7 +45,8 @@ class SeedRulesTest {
             found.add(path + " reads a seed property itself: use @SeededTest or Seeds, of runtime/seeds");
         }
         if (STATIC_USE.matcher(text).find()) {
-            found.add(path + " keeps a seed in a static field, where exploration cannot change it: read it in the test");
+            found.add(
+                    path + " keeps a seed in a static field, where exploration cannot change it: read it in the test");
         }
         var parts = Stream.concat(Stream.of(text), END_OF_MEMBER.splitAsStream(text));
         if (!UNEXPLORED.matcher(path).matches() && parts.anyMatch(SeedRulesTest::lacksTag)) {

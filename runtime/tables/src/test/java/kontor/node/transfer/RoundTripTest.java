@@ -39,8 +39,9 @@ class RoundTripTest {
     void anyRowsComeBackAsTheyWere(Form form) {
         Seeds.of(1).forEach(seed -> {
             var patients = new Patients(new SplittableRandom(seed));
-            var rows =
-                    IntStream.range(0, ROWS).mapToObj(i -> patients.next("p-" + i)).toList();
+            var rows = IntStream.range(0, ROWS)
+                    .mapToObj(i -> patients.next("p-" + i))
+                    .toList();
             var file = folder.resolve("patients.csv");
             try (var table = CsvExport.to(Files.newOutputStream(file), Patients.fields(), form)) {
                 rows.forEach(table::write);
