@@ -138,6 +138,34 @@ class FlowForgettingTest {
         });
     }
 
+    static final class Querying implements Business {
+        final Rule counted = onBatch($.Guest.seated, all -> {
+                    var ids = all.stream().map(Seat::id).toList();
+                    var known = db.count($.Tally, where($.Tally.id.in(ids)));
+                    for (var seat : all) {
+                        if (known == 0) {
+                            db.upsert($.Tally, seat.id(), $.Tally.hits.to(1L));
+                        } else {
+                            tell(db.update($.Tally, seat.id(), $.Tally.hits.plus(1L))
+                                    .hits());
+                        }
+                    }
+                    sleep(minutes(10));
+                })
+                .batch(3, minutes(1));
+    }
+
+    @Test
+    void aBatchWhoseQueryNowFindsItsOwnWriteDoesNotWriteAgainUnasked() {
+        FlowStage.withoutCrash(Querying.class, stage -> {
+            seat(stage, $.Guest.seated);
+            stage.forget("bob");
+            stage.after(minutes(10));
+            assertThat(stage.accepted).isEmpty();
+            assertThat(stage.run("ann").error().code()).isEqualTo("KON-5302");
+        });
+    }
+
     static final class Undoing implements Business {
         final Rule undone = onBatch($.Guest.seated, all -> {
                     undo(() -> tell("undone"));

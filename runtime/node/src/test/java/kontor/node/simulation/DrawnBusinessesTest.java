@@ -22,7 +22,7 @@ class DrawnBusinessesTest {
     @kontor.seeds.Simulator
     void everyPromiseHoldsWhereFeaturesMeet() throws IOException {
         var usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
-        for (long seed : Seeds.first(usual).stream().toArray()) {
+        for (long seed : Seeds.first(usual, 131622098, 86933640).stream().toArray()) {
             var report = simulator.play(seed);
             assertThat(report.broken()).withFailMessage(report::toString).isEmpty();
         }

@@ -29,13 +29,14 @@ public final class EarlierWork {
     private int count;
     private int passed;
     private boolean isUnknown;
+    private boolean hasReadAgain;
 
     /** The verdict on a step of the body. */
     sealed interface Verdict {
         /** It has not been done. */
         record New() implements Verdict {}
 
-        /** It was done, and has this record. */
+        /** It was done or refused, and has this record. */
         record Done(StepRecord step) implements Verdict {}
 
         /** It is a call whose answer is unknown or erased, and is made again with the key of this step of this run. */
@@ -75,6 +76,11 @@ public final class EarlierWork {
         boolean hasAnswer() {
             return step.outcome() instanceof Outcome.Done(var value)
                     && !(step.hash().equals(Erasure.HASH) && (value.isNull() || value.isArray()));
+        }
+
+        boolean hasWrittenAny(List<String> entities) {
+            return !wasRefused(step)
+                    && !Collections.disjoint(StepKind.of(step).written(step.target(), step.request()), entities);
         }
 
         // An open call is left out: it has failed, and would be retried anyway.
@@ -149,10 +155,14 @@ public final class EarlierWork {
 
     // --- collecting
 
-    /** Adds the steps of a run, oldest first. */
+    /**
+     * Adds the steps of a run, oldest first. As in a manual retry, a refusal stands once an effect has followed it: the body has acted on
+     * it, and the refused step must not be taken for a later one that was done.
+     */
     public void add(String run, List<StepRecord> steps) {
         int lineup = 0;
-        for (var step : steps) {
+        for (int i = 0; i < steps.size(); i++) {
+            var step = steps.get(i);
             if (StepKind.UNDONE.is(step)) {
                 byAction.clear();
                 isUnknown = false;
@@ -161,10 +171,18 @@ public final class EarlierWork {
                 doubtAll();
             } else if (StepKind.BATCH.is(step)) {
                 lineup = ++count;
-            } else if (lineup >= 0 && role(StepKind.of(step)) != Role.NONE && !wasRefused(step)) {
+            } else if (lineup >= 0
+                    && role(StepKind.of(step)) != Role.NONE
+                    && (!wasRefused(step) || precedesEffect(steps, i))) {
                 add(run, step, lineup);
             }
         }
+    }
+
+    private static boolean precedesEffect(List<StepRecord> steps, int place) {
+        return steps.subList(place + 1, steps.size()).stream()
+                .takeWhile(step -> !StepKind.BATCH.is(step))
+                .anyMatch(step -> role(StepKind.of(step)) == Role.EFFECT && !wasRefused(step));
     }
 
     /** Notes that any effect may have happened: a record is gone, or its effects were undone in part. */
@@ -203,6 +221,24 @@ public final class EarlierWork {
      * @param byChance whether the body has drawn ids or random numbers, which differ from the earlier ones
      */
     Verdict take(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
+        var verdict = match(kind, target, request, hash, byChance);
+        if (!(verdict instanceof Verdict.New)) {
+            return verdict;
+        }
+        hasReadAgain |= role(kind) == Role.READ && byAction.containsKey(action(kind.word(), target));
+        return hasReadAgain && wasWrittenOtherwise(kind, target, request) ? new Verdict.Unsure() : verdict;
+    }
+
+    // A read that is made again sees the batch's own writes, so the body may now update what it had created.
+    private boolean wasWrittenOtherwise(StepKind kind, String target, JsonNode request) {
+        var entities = kind.written(target, request);
+        var about = mentions.present(mentions.in(target, request));
+        return byAction.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(one -> one.position > passed && one.hasWrittenAny(entities) && !isAboutOthers(one, about));
+    }
+
+    private Verdict match(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
         if (isUnknown) {
             return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
         }
@@ -237,12 +273,17 @@ public final class EarlierWork {
 
     private static Verdict observed(List<Earlier> same, @Nullable Earlier found) {
         same.remove(found);
-        return found != null && found.hasAnswer() ? new Verdict.Done(found.step) : new Verdict.New();
+        return found != null && (found.hasAnswer() || wasRefused(found.step))
+                ? new Verdict.Done(found.step)
+                : new Verdict.New();
     }
 
     private Verdict effect(List<Earlier> same, Earlier found, boolean exact) {
         same.remove(found);
         passed = Math.max(passed, found.position);
+        if (wasRefused(found.step)) {
+            return refused(found, exact);
+        }
         var isCall = StepKind.CALL.is(found.step);
         var mayQuote = !exact && distrustsAnswers && (isCall || StepKind.ASK.is(found.step));
         // The results of branches are steps of their own, which a copy of this one would lack.
@@ -253,6 +294,12 @@ public final class EarlierWork {
             return new Verdict.Again(found.run, found.index, found.step);
         }
         return found.hadEffect() ? new Verdict.Unsure() : new Verdict.New();
+    }
+
+    // A shorter list may be accepted, although the body has already done its work in another way.
+    private Verdict refused(Earlier found, boolean exact) {
+        var stands = exact || (found.hasLostRequest() && mentions.isOfPresentSubject(found.step.target()));
+        return stands && !Branches.begin(found.step) ? new Verdict.Done(found.step) : new Verdict.Unsure();
     }
 
     // Steps before the last match belong to messages that have left: the body has gone past them.
