@@ -1,6 +1,11 @@
 package kontor.node.third;
 
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
@@ -11,11 +16,12 @@ import kontor.testkit.memory.MemoryBackend;
 /** All that a store writes beside its ports. */
 class ThirdStore extends NodeStore {
     private final Database database;
+    private boolean hasClaimed;
 
     /** The rows, which outlive the stores that are opened over them. */
-    record Database(Backend rows, Documents documents) {
+    record Database(Backend rows, Documents documents, Map<Integer, ThirdStore> owners) {
         Database(int shards) {
-            this(MemoryBackend.empty(shards), new MemoryDocuments());
+            this(MemoryBackend.empty(shards), new MemoryDocuments(), new ConcurrentHashMap<>());
         }
     }
 
@@ -35,6 +41,25 @@ class ThirdStore extends NodeStore {
     @Override
     protected Documents documents() {
         return database.documents();
+    }
+
+    @Override
+    public CompletionStage<Long> own(int shard) {
+        synchronized (database) {
+            database.owners().put(shard, this);
+            hasClaimed = true;
+            return super.own(shard);
+        }
+    }
+
+    // The memory's ports cannot tell nodes apart, so the fence of pruning is here.
+    @Override
+    public CompletionStage<Long> prune(Instant before) {
+        synchronized (database) {
+            return hasClaimed && !database.owners().containsValue(this)
+                    ? CompletableFuture.completedStage(0L)
+                    : super.prune(before);
+        }
     }
 
     @Override

@@ -4,6 +4,8 @@ import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
 import kontor.store.content.FileSweepContract;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.Guests;
@@ -36,6 +38,22 @@ public abstract class SharedStoreContract extends NodeStoreContract {
 
     @Nested
     final class TwoNodes extends Guests {
+        @Test
+        void aNodeThatHasLostAllItsShardsPrunesNothingBehindTheBackOfABackup() {
+            try (var former = empty(List.of(), StoreFixtures.SHARDS);
+                    var next = again(StoreFixtures.SHARDS)) {
+                var old = new ShardEvent.Accepted(StoreFixtures.message("old", "x", 1), List.of());
+                var recent = new ShardEvent.Accepted(StoreFixtures.message("recent", "x", 900), List.of());
+                await(former.write(new ShardRecord(2, 1, await(former.own(2)), List.of(old, recent))));
+                for (int shard = 0; shard < StoreFixtures.SHARDS; shard++) {
+                    await(next.own(shard));
+                }
+
+                assertThat(await(former.prune(StoreFixtures.at(500)))).isZero();
+                assertThat(await(next.prune(StoreFixtures.at(500)))).isOne();
+            }
+        }
+
         @Test
         void anotherNodeHasDroppedItsCachedKeyWhenForgettingReturns() {
             try (var one = node(empty(List.of(), StoreFixtures.SHARDS));

@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,29 @@ final class Epochs {
         return isCurrent;
     }
 
+    /**
+     * Refuses a transaction of a node that has lost all its shards. Otherwise one of them cannot be claimed, or written, before the
+     * transaction ends, so call it last.
+     */
+    void requireAny(Session session) throws SQLException {
+        if (everOwned.isEmpty()) {
+            return;
+        }
+        var lock = Sql.of(
+                "SELECT 1 FROM {schema}.shard s, ",
+                epochsOf(owned.values()),
+                " WHERE shard = u.number AND epoch = u.own LIMIT 1 FOR SHARE OF s");
+        if (session.query(lock, _ -> true).isEmpty()) {
+            throw new KontorException(Code.FENCED, "all shards of this node have been claimed by others");
+        }
+    }
+
+    private static Sql epochsOf(Collection<Owned> shards) {
+        var rows = new Unnest("number int, own bigint");
+        shards.forEach(one -> rows.add(one.shard(), one.epoch()));
+        return rows.sql();
+    }
+
     /** Reads the rows of shards again, and gives up those that another node has claimed. */
     void refresh(Session session, Set<Integer> shards) throws SQLException {
         session.query(Sql.of("SELECT " + COLUMNS + " FROM {schema}.shard", among(shards)), Epochs::row)
@@ -143,12 +167,6 @@ final class Epochs {
                             " WHERE s.shard = u.shard AND s.epoch = u.epoch AND s.commits = u.commits - 1"));
         }
 
-        private Sql epochs() {
-            var rows = new Unnest("number int, own bigint");
-            after.values().forEach(one -> rows.add(one.shard(), one.epoch()));
-            return rows.sql();
-        }
-
         void passed() {
             after.values().forEach(row -> adopt(row, row.commits()));
         }
@@ -162,7 +180,10 @@ final class Epochs {
             var isCommitted = false;
             for (var row : change(
                     session,
-                    Sql.of("commits = commits + 2 FROM ", epochs(), " WHERE shard = u.number AND epoch = u.own"))) {
+                    Sql.of(
+                            "commits = commits + 2 FROM ",
+                            epochsOf(after.values()),
+                            " WHERE shard = u.number AND epoch = u.own"))) {
                 var expected = Objects.requireNonNull(after.get(row.shard()));
                 long beyond = row.commits() - 2 - expected.commits();
                 isCommitted |= beyond >= 0 && beyond % 2 == 0;

@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.Pruning;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +21,14 @@ final class MessagePruning implements OldMessages<Long> {
     private record Old(long position, BigDecimal accepted) {}
 
     private final Reads reads;
+    private final Epochs epochs;
     private final Instant before;
     private @Nullable ArrayDeque<String> types;
     private @Nullable Old last;
 
-    MessagePruning(Reads reads, Instant before) {
+    MessagePruning(Reads reads, Epochs epochs, Instant before) {
         this.reads = reads;
+        this.epochs = epochs;
         this.before = before;
     }
 
@@ -60,7 +64,18 @@ final class MessagePruning implements OldMessages<Long> {
 
     @Override
     public CompletionStage<Long> delete(List<Long> candidates) {
-        return Database.async(() -> reads.database().transaction(session -> delete(session, candidates)));
+        return Database.async(() -> {
+            try {
+                return reads.database().transaction(session -> delete(session, candidates));
+            } catch (KontorException e) {
+                if (!Code.FENCED.is(e.code())) {
+                    throw e;
+                }
+                // The nodes that have the shards will prune the rest.
+                types = new ArrayDeque<>();
+                return 0L;
+            }
+        });
     }
 
     // It waits for no lock: a message with a run that is being written stays, and a writer that comes later misses its
@@ -89,6 +104,8 @@ final class MessagePruning implements OldMessages<Long> {
                 runs,
                 "; DELETE FROM {schema}.run WHERE id",
                 runs));
+        // A backup only hears of the nodes that own shards, and would copy a run without its steps.
+        epochs.requireAny(session);
         return messages.size();
     }
 

@@ -30,7 +30,7 @@ import kontor.kernel.where.WaitAddress;
 import kontor.store.sql.Sql;
 
 /** Reads the rows of shards. */
-record PostgresShardRows(Reads reads) implements ShardRows {
+record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
     private static final String SLOTS = "SELECT kind, body FROM {schema}.slot WHERE ";
     private static final String IN_ORDER = " ORDER BY position";
 
@@ -193,6 +193,6 @@ record PostgresShardRows(Reads reads) implements ShardRows {
 
     @Override
     public OldMessages<?> oldMessages(Instant before) {
-        return new MessagePruning(reads, before);
+        return new MessagePruning(reads, epochs, before);
     }
 }

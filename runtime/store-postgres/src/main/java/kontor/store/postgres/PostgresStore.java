@@ -36,7 +36,7 @@ final class PostgresStore extends NodeStore {
         var slowReads = ofPeople == null ? reads : ofPeople;
         this.backend = new Backend(
                 writer,
-                new PostgresShardRows(reads),
+                new PostgresShardRows(reads, writer.epochs()),
                 new PostgresEntities(nouns, writer, reads, slowReads),
                 new PostgresLists(nouns, reads, slowReads));
         // People's lists leave half of the connections to the business.

@@ -46,6 +46,10 @@ final class PostgresWrites implements ShardWrites, AutoCloseable {
         });
     }
 
+    Epochs epochs() {
+        return epochs;
+    }
+
     WriteQueue queue() {
         return queue;
     }

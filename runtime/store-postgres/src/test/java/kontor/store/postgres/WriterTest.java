@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import static kontor.kernel.port.Futures.await;
 import static kontor.testkit.contract.StoreFixtures.THING;
+import static kontor.testkit.contract.StoreFixtures.at;
 import static kontor.testkit.contract.StoreFixtures.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,6 +61,42 @@ final class WriterTest {
                 CREATE OR REPLACE FUNCTION {schema}.hook() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN %s; RETURN NEW; END $$;
                 CREATE OR REPLACE TRIGGER hook BEFORE INSERT ON {schema}.message FOR EACH ROW EXECUTE FUNCTION {schema}.hook()
                 """.formatted(statement));
+    }
+
+    @Test
+    void aWriteAndAClaimWaitForPruningThatHasPassedTheFence() {
+        try (var store = Schemas.open(settings, THING);
+                var next = Schemas.open(settings, THING)) {
+            await(store.write(accepted(1, 1, await(store.own(1)), "a")));
+            // It delays the commit for longer than a writer waits for a lock.
+            Schemas.query(settings, """
+                    CREATE FUNCTION {schema}.stall() RETURNS trigger LANGUAGE plpgsql
+                        AS $$ BEGIN PERFORM pg_advisory_xact_lock(4711), pg_sleep(1.5); RETURN OLD; END $$;
+                    CREATE CONSTRAINT TRIGGER stall AFTER DELETE ON {schema}.message INITIALLY DEFERRED
+                        FOR EACH ROW EXECUTE FUNCTION {schema}.stall()
+                    """);
+
+            pruneUntilTheCommit(store);
+            await(store.write(accepted(1, 2, 1, "b")));
+            assertThat(log(store, 0)).containsExactly("b");
+
+            pruneUntilTheCommit(store);
+            assertThat(await(next.own(1))).isEqualTo(2);
+            assertThat(log(next, 0)).isEmpty();
+
+            await(next.write(accepted(1, 3, 2, "c")));
+            assertThat(await(store.stillOwns(1, 1))).isFalse();
+            assertThat(await(store.prune(at(500)))).isZero();
+        }
+    }
+
+    private void pruneUntilTheCommit(Store store) {
+        var pruned = store.prune(at(500)).toCompletableFuture();
+        while (!pruned.isDone()
+                && Schemas.query(settings, "SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND objid = 4711")
+                        .isEmpty()) {
+            LockSupport.parkNanos(20_000_000);
+        }
     }
 
     @ParameterizedTest

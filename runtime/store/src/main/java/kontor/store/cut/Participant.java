@@ -61,6 +61,10 @@ final class Participant {
         });
     }
 
+    boolean hasEverClaimed() {
+        return !claimed.isEmpty();
+    }
+
     void start() {
         timing.later(Duration.ZERO, this::poll);
     }

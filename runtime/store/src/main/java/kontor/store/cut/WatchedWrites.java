@@ -96,7 +96,10 @@ public final class WatchedWrites extends ForwardingReads {
 
     @Override
     public CompletionStage<Long> prune(Instant before) {
-        return gate.afterBackup(() -> store.prune(before));
+        // A backup may not know this node, and the store can fence only one that has had a shard.
+        return participant.hasEverClaimed()
+                ? gate.afterBackup(() -> store.prune(before))
+                : CompletableFuture.completedStage(0L);
     }
 
     @Override

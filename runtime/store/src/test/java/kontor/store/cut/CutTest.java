@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Test;
 class CutTest {
     private static final int SEEDS = 400;
 
+    /** A node freezes while it prunes, loses its shards, and wakes during a copy that has begun without it. */
+    private static final long[] LATE_PRUNING = {628803302, 1000300447};
+
     private final List<String> notices = new ArrayList<>();
     private SimulatedCluster cluster = new SimulatedCluster(1, 3);
     private int slowestRead = 20;
@@ -100,14 +103,10 @@ class CutTest {
     @Test
     @Simulator
     void whateverFailsACopyThatCountsIsTheStoreAtOneInstant() {
-        var seeds = Seeds.first(SEEDS);
+        var seeds = Seeds.first(SEEDS, LATE_PRUNING);
         var made = new AtomicInteger();
         seeds.forEach(seed -> {
-            cluster = new SimulatedCluster(seed, 3);
-            slowestRead = 1 + cluster.random.nextInt(120);
-            for (int i = cluster.random.nextInt(4); i > 0; i--) {
-                cluster.after(cluster.random.nextInt(9_000), this::fault);
-            }
+            drawFaults(seed);
             try {
                 backUp();
                 made.incrementAndGet();
@@ -119,6 +118,24 @@ class CutTest {
         if (Seeds.areFixed()) {
             assertThat(made).as("most faults only delay a backup").hasValueGreaterThan(seeds.count() * 3 / 4);
             assertThat(notices).anyMatch(notice -> notice.contains("changed its owner"));
+        }
+    }
+
+    @Test
+    void aStoreThatLetsANodeWithoutShardsPruneSpoilsTheCopy() {
+        for (long seed : LATE_PRUNING) {
+            drawFaults(seed);
+            cluster.fencesSweeps = false;
+
+            assertThatThrownBy(this::backUp).hasMessageContaining("[the copy]");
+        }
+    }
+
+    private void drawFaults(long seed) {
+        cluster = new SimulatedCluster(seed, 3);
+        slowestRead = 1 + cluster.random.nextInt(120);
+        for (int i = cluster.random.nextInt(4); i > 0; i--) {
+            cluster.after(cluster.random.nextInt(9_000), this::fault);
         }
     }
 

@@ -46,6 +46,7 @@ final class SimulatedCluster {
 
     long written;
     boolean losesRequest;
+    boolean fencesSweeps = true;
 
     private final long[] epochs = new long[SHARDS];
     private final long[] sequences = new long[SHARDS];
@@ -190,12 +191,26 @@ final class SimulatedCluster {
             });
         }
 
-        /** Changes all rows, one after another, as pruning and migrations do. */
+        /**
+         * Changes all rows, one after another, as pruning and migrations do. It ends when the node has lost all its shards: the stores
+         * fence its pruning, and its migration is then like one of {@code kontor schema}, which {@link StoreCopy} notices by itself.
+         */
         CompletionStage<Void> sweep() {
             var done = new CompletableFuture<Void>();
-            var entry = new Entry(-1, ++numbers, new ArrayDeque<>(rows.keySet()));
-            apply(entry, done);
+            sweep(new Entry(-1, ++numbers, new ArrayDeque<>(rows.keySet())), done);
             return done;
+        }
+
+        private void sweep(Entry entry, CompletableFuture<Void> done) {
+            soon(() -> {
+                boolean ownsAny = IntStream.range(0, SHARDS).anyMatch(shard -> owns(shard, epochs[shard]));
+                if (entry.unapplied().isEmpty() || (fencesSweeps && !ownsAny)) {
+                    done.complete(null);
+                } else {
+                    applyNext(entry);
+                    sweep(entry, done);
+                }
+            });
         }
 
         private void soon(Runnable action) {
