@@ -67,12 +67,18 @@ public final class Seeds {
     }
 
     static void play(long seed, Play play) {
+        // The threads are all that is printed of a seed that hangs.
+        var thread = Thread.currentThread();
+        var name = thread.getName();
+        thread.setName(name + ", seed " + seed);
         try {
             play.with(seed);
         } catch (TestAbortedException skipped) {
             throw skipped;
         } catch (Throwable e) {
             throw new AssertionError("seed " + seed + " fails (-D" + SEED + "=" + seed + "): " + e, e);
+        } finally {
+            thread.setName(name);
         }
     }
 

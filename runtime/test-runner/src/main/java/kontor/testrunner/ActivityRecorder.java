@@ -1,10 +1,15 @@
 package kontor.testrunner;
 
 import java.io.PrintWriter;
+import java.lang.reflect.AnnotatedElement;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
+import org.junit.platform.commons.annotation.Testable;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -17,31 +22,48 @@ record ActivityRecorder(PrintWriter activities) implements TestExecutionListener
         if (Discovery.isClass(test)) {
             System.err.println("Running " + name);
         }
-        write(test, test.isTest() ? name : "the set-up of " + name, ownTimeout(test));
+        write(
+                test,
+                test.getSource().orElse(null) instanceof MethodSource ? name : "the set-up of " + name,
+                ownTimeout(test));
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (!Discovery.isClass(test)) {
-            write(test, "the set-up or clean-up after " + test.getLegacyReportingName(), Duration.ZERO);
+            write(test, "the set-up or clean-up after " + test.getLegacyReportingName(), ownTimeout(test));
         }
     }
 
     private void write(TestIdentifier test, String description, Duration timeout) {
-        if (test.getParentId().isPresent()) {
+        // The dynamic tests of a factory share its timeout, because there may be no end to them.
+        boolean isDynamic = test.getUniqueIdObject().getLastSegment().getType().startsWith("dynamic-");
+        if (test.getParentId().isPresent() && !isDynamic) {
             var name = Discovery.className(test);
             activities.println(new Activity(name, name, description, timeout).toLine());
             activities.flush();
         }
     }
 
-    private static Duration ownTimeout(TestIdentifier test) {
-        if (!(test.getSource().orElse(null) instanceof MethodSource method)) {
-            return Duration.ZERO;
-        }
-        return AnnotationSupport.findAnnotation(method.getJavaMethod(), Timeout.class)
-                .or(() -> AnnotationSupport.findAnnotation(method.getJavaClass(), Timeout.class))
+    /** The longest {@code @Timeout} of a test, of its classes, and of their methods that set it up or clean up. */
+    static Duration ownTimeout(TestIdentifier test) {
+        Stream<AnnotatedElement> parts = switch (test.getSource().orElse(null)) {
+            case MethodSource method ->
+                Stream.concat(Stream.of(method.getJavaMethod()), withFixtures(method.getJavaClass()));
+            case ClassSource type -> withFixtures(type.getJavaClass());
+            case null, default -> Stream.empty();
+        };
+        return parts.flatMap(part -> AnnotationSupport.findAnnotation(part, Timeout.class).stream())
                 .map(timeout -> Duration.of(timeout.value(), timeout.unit().toChronoUnit()))
+                .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
+    }
+
+    private static Stream<AnnotatedElement> withFixtures(Class<?> type) {
+        var fixtures =
+                AnnotationSupport.findAnnotatedMethods(type, Timeout.class, HierarchyTraversalMode.TOP_DOWN).stream()
+                        .filter(method -> !AnnotationSupport.isAnnotated(method, Testable.class));
+        var outer = Stream.<Class<?>>ofNullable(type.getEnclosingClass()).flatMap(ActivityRecorder::withFixtures);
+        return Stream.concat(Stream.of(type), Stream.concat(fixtures, outer));
     }
 }

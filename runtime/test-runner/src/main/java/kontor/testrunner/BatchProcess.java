@@ -46,6 +46,8 @@ final class BatchProcess {
             reportClass(report, result);
         }
         var hung = jvm.overdue();
+        boolean isBlamed =
+                hung.filter(activity -> unfinished.containsKey(activity.name())).isPresent();
         if (exited) {
             reportExit(report);
         } else if (hung.isPresent()) {
@@ -55,7 +57,7 @@ final class BatchProcess {
         }
         jvm.kill();
         processorTime = processorTime.plus(jvm.processorTime());
-        if (!exited && continueAfterHang(report)) {
+        if (!exited && isBlamed && continueAfterHang(report)) {
             return false;
         }
         report.batchEnded(batch, Duration.ofNanos(System.nanoTime() - started), processorTime);
@@ -91,7 +93,9 @@ final class BatchProcess {
             return false;
         }
         if (restarted) {
-            reportJvm(report, "After a second hang, " + unfinished.size() + " test classes were not run.");
+            reportJvm(
+                    report,
+                    "After a second hang, these classes were not run: " + String.join(", ", unfinished.keySet()));
             return false;
         }
         restarted = true;

@@ -27,6 +27,7 @@ final class Exploration {
     private final Path reports;
     private final ExplorationReport report;
     private final long until;
+    private int jvms;
 
     Exploration(List<Batch> batches, Duration time, int slots, Path reports, ExplorationReport report) {
         this.waiting = turns(batches, time.toMillis(), slots);
@@ -83,7 +84,7 @@ final class Exploration {
             var turn = waiting.removeFirst();
             long end = waiting.isEmpty() ? until : Math.min(until, System.currentTimeMillis() + turn.millis());
             var batch = turn.batch().with(ExploringJvm.UNTIL, Long.toString(end));
-            var folder = reports.resolve("explore/" + batch.module().folder().getFileName() + "-" + waiting.size());
+            var folder = reports.resolve("explore/" + batch.module().folder().getFileName() + "-" + ++jvms);
             running.put(new JvmProcess(batch, ExploringJvm.class, folder), batch);
         }
     }
@@ -107,6 +108,19 @@ final class Exploration {
         } else {
             var play = jvm.activities().getFirst().name();
             report.played(batch, new ClassResult(play, Duration.ZERO, 0, List.of(reason), List.of()), jvm.log());
+            continueWithout(Play.fromText(play).className(), batch);
+        }
+    }
+
+    /** Gives the rest of a turn to the other classes, after one has cost them their JVM. */
+    private void continueWithout(String className, Batch batch) {
+        var others = batch.tests().stream()
+                .filter(test -> !test.name().equals(className))
+                .toList();
+        long left =
+                Long.parseLong(batch.properties().getOrDefault(ExploringJvm.UNTIL, "0")) - System.currentTimeMillis();
+        if (!others.isEmpty() && left > 0) {
+            waiting.addFirst(new Turn(batch.only(others), 0, left));
         }
     }
 }

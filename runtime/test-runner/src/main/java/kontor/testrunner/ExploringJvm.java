@@ -3,7 +3,6 @@ package kontor.testrunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,10 +26,14 @@ final class ExploringJvm {
     /** Further failures of one test most likely have the same cause. */
     private static final int FAILURES_OF_A_TEST = 3;
 
+    /** A test that is skipped this often in a row is disabled, and not just unfit for some seeds. */
+    private static final int SKIPS_OF_A_TEST = 50;
+
     private static final class Candidate {
         final TestIdentifier test;
         long weightedNanos;
         int failures;
+        int skipsInARow;
 
         Candidate(TestIdentifier test) {
             this.test = test;
@@ -78,7 +81,9 @@ final class ExploringJvm {
                 Discovery.className(test),
                 methodOf(test),
                 ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
-        activities.println(new Activity(play.toText(), play.className(), play.method(), Duration.ZERO).toLine());
+        activities.println(
+                new Activity(play.toText(), play.className(), play.method(), ActivityRecorder.ownTimeout(test))
+                        .toLine());
         activities.flush();
         long began = System.nanoTime();
         var result = execute(test, play);
@@ -86,7 +91,9 @@ final class ExploringJvm {
         results.flush();
         var tags = test.getTags().stream().map(TestTag::getName).toList();
         candidate.weightedNanos += (System.nanoTime() - began) / Exploration.weight(tags);
-        if (result.hasFailed() ? ++candidate.failures == FAILURES_OF_A_TEST : result.passed() == 0) {
+        candidate.failures += result.hasFailed() ? 1 : 0;
+        candidate.skipsInARow = result.hasFailed() || result.passed() > 0 ? 0 : candidate.skipsInARow + 1;
+        if (candidate.failures == FAILURES_OF_A_TEST || candidate.skipsInARow == SKIPS_OF_A_TEST) {
             candidates.remove(candidate);
         }
     }

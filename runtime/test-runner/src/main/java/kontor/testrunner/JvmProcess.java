@@ -127,7 +127,7 @@ final class JvmProcess {
         return """
                 It did not end within %d s, so its JVM and all processes of that JVM are killed.
                 If it is only slow, give it a longer @Timeout, or run with -Dkontor.test.timeout=1h.
-                All threads are in %s
+                Earlier failures of its class are in the output. All threads are in %s
                 %s""".formatted(
                 limit(hung).toSeconds(), threads(), ThreadDumps.take(family.members(), threads(), hung.className()));
     }

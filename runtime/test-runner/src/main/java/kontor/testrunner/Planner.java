@@ -84,7 +84,6 @@ record Planner(Path root, Options options, FailedClasses failed) {
     private Map<String, String> propertiesOf(TestClass test) {
         var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test.id()) : Map.of());
         properties.putAll(options.properties());
-
         return properties;
     }
 

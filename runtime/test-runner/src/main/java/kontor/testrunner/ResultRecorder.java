@@ -65,9 +65,12 @@ final class ResultRecorder implements TestExecutionListener {
             case ABORTED ->
                 counts.skipped.add(name + ": "
                         + result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
-            case FAILED ->
+            case FAILED -> {
                 counts.failures.add(name + "\n"
                         + result.getThrowable().map(ResultRecorder::stackTrace).orElse(""));
+                // At once, because a failure often makes the clean-up of its class hang.
+                System.err.println(counts.failures.getLast());
+            }
         }
         writeIfClass(test);
     }
@@ -76,7 +79,7 @@ final class ResultRecorder implements TestExecutionListener {
         if (Discovery.isClass(test)) {
             var counts = countsOf(test);
             var time = Duration.ofNanos(System.nanoTime() - counts.started);
-            counts.failures.forEach(System.err::println);
+
             results.accept(
                     new ClassResult(Discovery.className(test), time, counts.passed, counts.failures, counts.skipped));
         }

@@ -34,7 +34,6 @@ record TestRun(Path root, Options options, PrintStream out) {
     private static void cleanUp() {
         var all = JvmProcess.allProcesses();
         if (!all.isEmpty()) {
-
             ProcessHandle.current().children().flatMap(ProcessHandle::children).forEach(ProcessHandle::destroy);
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                     .completeOnTimeout(null, 5, TimeUnit.SECONDS)
@@ -107,6 +106,10 @@ record TestRun(Path root, Options options, PrintStream out) {
                         "These options select none of the failed classes: " + String.join(", ", failed.ids()));
             }
             out.println("No failed test class is left to repeat.");
+        } else if (options.partition().number() > 1) {
+            // If the options select nothing at all, the first partition refuses them.
+            out.println(
+                    "No test class is left for partition " + options.partition().number() + ".");
         } else if (options.allowsNoTests()) {
             out.println("These options select no test.");
         } else {

@@ -31,6 +31,7 @@ final class ThreadDumps {
         }
         return Stream.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\n\n", -1))
                 .filter(thread -> thread.contains("at " + className) || thread.contains("at kontor."))
+                .filter(thread -> thread.contains("at " + className) || !thread.startsWith("\"main\""))
                 .sorted(Comparator.comparing(thread -> !thread.contains("at " + className)))
                 .map(ThreadDumps::shortened)
                 .collect(Collectors.joining("\n"));

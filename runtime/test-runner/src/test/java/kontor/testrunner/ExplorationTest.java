@@ -17,7 +17,10 @@ class ExplorationTest extends SampleRepository {
         compile("one", "RareTest", """
                 @Test void unseeded() { assert false; }
                 @Nested class Inner {
-                    @Test @Tag("seeded") void draws() { assert Long.getLong("kontor.seed", 0) % 7 != 3; }
+                    @Test @Tag("seeded") void draws() {
+                        Assumptions.assumeTrue(Long.getLong("kontor.seed") % 2 == 0);
+                        assert Long.getLong("kontor.seed") % 7 != 3;
+                    }
                 }""");
 
         assertThat(run("all", "-Dkontor.test.explore=5m", ONE_SLOT, "-Dkontor.size=9"))
@@ -35,15 +38,25 @@ class ExplorationTest extends SampleRepository {
     }
 
     @Test
-    void itEndsAfterItsTimeAndNamesASeedThatEndedItsJvm() throws Exception {
+    void itEndsAfterItsTime() throws Exception {
         compile("one", "@Tag(\"seeded\")", "GoodTest", PASSES);
-        compile("two", "@Tag(\"seeded\")", "FatalTest", "@Test void exits() { System.exit(0); }");
 
-        assertThat(run("all", "-Dkontor.test.explore=3s", "-Dkontor.test.slots=2"))
-                .isEqualTo(1);
+        assertThat(run("all", "-Dkontor.test.explore=2s", ONE_SLOT)).isZero();
 
         assertThat(printed).containsPattern("[1-9]\\d*  one GoodTest");
-        assertThat(commands()).extracting(command -> command.group(1)).containsExactly("sample.FatalTest#exits");
+    }
+
+    @Test
+    void aSeedThatEndsItsJvmIsNamedAndTheOtherClassesContinue() throws Exception {
+        for (var name : List.of("FatalTest", "LethalTest")) {
+            compile("one", "@Tag(\"seeded\")", name, "@Test void exits() { System.exit(0); }");
+        }
+
+        assertThat(run("all", "-Dkontor.test.explore=5m", ONE_SLOT)).isEqualTo(1);
+
+        assertThat(commands())
+                .extracting(command -> command.group(1))
+                .containsExactlyInAnyOrder("sample.FatalTest#exits", "sample.LethalTest#exits");
     }
 
     @Test

@@ -15,21 +15,36 @@ class HangingTestsTest extends SampleRepository {
     @Test
     void aTestThatHangsFailsWithItsThreadsAndLosesItsProcessesWhileTheOthersContinue() throws Exception {
         compile("one", "@Order(1)", "StuckTest", """
-                @Test void readsForEver() throws Exception {
+                @Test void fails() { throw new Error("the real cause"); }
+                @AfterAll static void readsForEver() throws Exception {
                     new ProcessBuilder("sh", "-c", "echo $$ >pid; exec sleep 600").start().getInputStream().read();
                 }""");
         compile("one", "LaterTest", PASSES);
-        compile("two", "PatientTest", "@Test @Timeout(600) void waits() throws Exception { Thread.sleep(10_000); }");
+        compile(
+                "two",
+                "@Timeout(600)",
+                "PatientTest",
+                "@Nested class Inner { @Test void waits() throws Exception { Thread.sleep(10_000); } }");
+        compile("two", "@Tag(\"slow\")", "EndlessTest", """
+                @TestFactory java.util.stream.Stream<DynamicTest> goesOn() {
+                    return java.util.stream.Stream.generate(() -> DynamicTest.dynamicTest("again", () -> Thread.sleep(200)));
+                }""");
 
-        assertThat(run("default", TIMEOUT)).isEqualTo(1);
+        assertThat(run("all", TIMEOUT)).isEqualTo(1);
 
         assertThat(printed)
-                .contains("StuckTest: readsForEver()", "did not end within 8 s", "at sample.StuckTest.readsForEver(")
-                .contains("2 passed, 1 failed");
+                .contains(
+                        "StuckTest: the set-up or clean-up after fails()",
+                        "did not end within 8 s",
+                        "at sample.StuckTest.readsForEver(")
+                .contains("EndlessTest: goesOn()", "2 passed, 2 failed");
         assertThat(root.resolve("target/test-reports/failed.properties"))
                 .content()
                 .contains("StuckTest")
                 .doesNotContain("LaterTest");
+        assertThat(root.resolve("target/test-reports/one-core/output.log"))
+                .content()
+                .contains("the real cause");
         assertThatTheProcessHasEnded();
     }
 

@@ -133,6 +133,8 @@ class TestRunTest extends SampleRepository {
         assertThat(printed).contains("FirstTest", "ThirdTest", "2 passed", "partition 1 of 2");
         assertThat(run("integration", "-Dkontor.test.partition=2/2")).isZero();
         assertThat(printed).contains("SecondTest", "1 passed");
+        assertThat(run("integration", "-Dkontor.test.partition=4/4")).isZero();
+        assertThat(printed).startsWith("No test class is left for partition 4");
         for (var wrong : List.of("0/2", "3/2", "1", "1/0")) {
             assertThat(run("integration", "-Dkontor.test.partition=" + wrong)).isEqualTo(2);
             assertThat(printed).startsWith("--partition is \"" + wrong);

@@ -45,7 +45,6 @@ final class RehearsalModel {
 
     static BusinessCode code(List<Class<? extends Business>> businesses) {
         var code = construct(businesses);
-
         code.refuseFutileWaits();
         if (WARNED.add(businesses.stream().map(Class::getName).toList())) {
             code.outsideCalls().forEach(call -> System.err.println("warning: " + call));

@@ -32,11 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class BusinessCode {
     private final Analysis analysis;
     private final Model model;
-
     private final Policies policies;
     private final Map<String, EagerResource> eagerResources;
     private final RuleFacts facts;
-
     private @Nullable List<OutsideCall> outside;
 
     /** A wait in a rule's code that no message can end. */

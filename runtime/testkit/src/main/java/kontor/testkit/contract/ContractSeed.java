@@ -6,6 +6,6 @@ final class ContractSeed {
 
     /** Returns the seed that {@code -Dkontor.seed=42} gives, or else the fixed one. */
     static long givenOr(long fixed) {
-        return Long.getLong("kontor.seed", fixed);
+        return Long.parseLong(System.getProperty("kontor.seed", Long.toString(fixed)));
     }
 }
