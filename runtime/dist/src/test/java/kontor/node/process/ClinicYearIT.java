@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import kontor.node.access.Caller;
 import kontor.node.change.ClinicYear;
 import kontor.node.change.Operator;
 import kontor.testkit.cassandra.CassandraServer;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@link ClinicYear} on real processes. Each jar takes the place of the one before, so that only the store has the old code. */
 @Order(Order.DEFAULT + 2) // It reuses the Cassandra of ClusterChaosIT.
 class ClinicYearIT {
+    private static final int SHARDS = 12;
+
     @TempDir
     Path folder;
 
@@ -38,6 +41,10 @@ class ClinicYearIT {
             nodes.add(node);
             for (var one : nodes) {
                 one.awaitReady();
+            }
+            if (staysUp()) {
+                // A run whose shard moves just after it has woken rightly stays with its release.
+                Caller.await(() -> node.shards() >= SHARDS / nodes.size());
             }
         }
 
@@ -73,7 +80,7 @@ class ClinicYearIT {
         var year = new ClinicYear(folder);
         var jar = year.firstJar();
         // Ten hand-overs of 128 shards would take most of the time.
-        Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = 12");
+        Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
         try (var cluster = ClusterProcesses.start(
                 folder, CassandraServer.shared().address().getPort(), 3, List.of(jar), "clinic")) {
             pass(year, cluster, jar);

@@ -291,6 +291,18 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
+    /** The number of shards that run on this node. */
+    int shards() {
+        var members = new Caller(url().toString(), "")
+                .get("/cluster")
+                .json()
+                .path("items")
+                .valueStream();
+        return members.filter(member -> member.path("self").asBoolean())
+                .mapToInt(member -> member.path("shards").asInt())
+                .sum();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

@@ -230,15 +230,8 @@ class RollingUpgradeIT {
 
     /** Waits until both nodes have shards, so that runs and entities of the two versions talk to each other. */
     private void workOnBoth(String cluster) {
-        Caller.await(() -> callers().stream().allMatch(node -> shardsOf(node) >= SHARDS / 2 - 1));
+        Caller.await(() -> nodes.stream().allMatch(node -> node.shards() >= SHARDS / 2 - 1));
         work(cluster);
-    }
-
-    private static int shardsOf(Caller node) {
-        var members = node.get("/cluster").json().path("items").valueStream();
-        return members.filter(member -> member.path("self").asBoolean())
-                .mapToInt(member -> member.path("shards").asInt())
-                .sum();
     }
 
     private void work(String cluster) {
