@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A batch that loses a message does nothing twice because one of its earlier steps was refused. */
+/** A batch that loses a message does nothing twice because an earlier step was refused, or now has another answer. */
 @Tag("when-testkit-changes")
 class FlowBatchRefusalsTest {
     enum Loss {
@@ -65,15 +65,19 @@ class FlowBatchRefusalsTest {
         List.of(guests).forEach(guest -> stage.send(guest, verb, new Seat(guest, "Name-" + guest, "t")));
     }
 
+    private static void lose(FlowStage stage, String guest, Loss loss) {
+        switch (loss) {
+            case ERASURE -> stage.forget(guest);
+            case CANCELLATION -> stage.operate(guest, Operation.CANCEL);
+        }
+        stage.after(minutes(15));
+    }
+
     private static void countsOnce(Event<Seat> verb, Loss loss) {
         withoutCrash(Counting.class, stage -> {
             seat(stage, verb, "ann", "bob", "cyd", "dan");
             for (var guest : List.of("cyd", "ann")) {
-                switch (loss) {
-                    case ERASURE -> stage.forget(guest);
-                    case CANCELLATION -> stage.operate(guest, Operation.CANCEL);
-                }
-                stage.after(minutes(15));
+                lose(stage, guest, loss);
             }
             List.of("bob", "dan").forEach(guest -> stage.send("report-" + guest, $.Tally.hit, new Hit(guest, "-", 0)));
 
@@ -98,6 +102,31 @@ class FlowBatchRefusalsTest {
     @EnumSource(Loss.class)
     void aReadStaysRefusedOnceItsAlternativeIsDone(Loss loss) {
         countsOnce($.Guest.served, loss);
+    }
+
+    static final class Greeting implements Business {
+        final Rule greeted = onBatch($.Guest.seated, all -> {
+                    var ids = all.stream().map(Seat::id).toList();
+                    if (db.count($.Tally, where($.Tally.id.in(ids))) == 0) {
+                        ids.forEach(id -> db.upsert($.Tally, id, $.Tally.hits.to(1L)));
+                    } else {
+                        tell("a discount for returning guests");
+                    }
+                    sleep(minutes(10));
+                })
+                .batch(3, minutes(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Loss.class)
+    void aQueryThatNowFindsTheBatchsOwnWritesCausesNoOtherEffect(Loss loss) {
+        withoutCrash(Greeting.class, stage -> {
+            seat(stage, $.Guest.seated, "ann", "bob", "cyd");
+            lose(stage, "bob", loss);
+
+            assertThat(stage.accepted).isEmpty();
+            assertThat(stage.run("ann").error().code()).isEqualTo("KON-5302");
+        });
     }
 
     static final class Listing implements Business {

@@ -226,16 +226,29 @@ public final class EarlierWork {
             return verdict;
         }
         hasReadAgain |= role(kind) == Role.READ && byAction.containsKey(action(kind.word(), target));
-        return hasReadAgain && wasWrittenOtherwise(kind, target, request) ? new Verdict.Unsure() : verdict;
+        return hasReadAgain && role(kind) == Role.EFFECT && wasDoneOtherwise(kind, target, request)
+                ? new Verdict.Unsure()
+                : verdict;
     }
 
-    // A read that is made again sees the batch's own writes, so the body may now update what it had created.
-    private boolean wasWrittenOtherwise(StepKind kind, String target, JsonNode request) {
+    // A read that is made again sees the batch's own writes, so the body may now take another path.
+    private boolean wasDoneOtherwise(StepKind kind, String target, JsonNode request) {
         var entities = kind.written(target, request);
         var about = mentions.present(mentions.in(target, request));
         return byAction.values().stream()
                 .flatMap(List::stream)
-                .anyMatch(one -> one.position > passed && one.hasWrittenAny(entities) && !isAboutOthers(one, about));
+                .filter(one -> one.position > passed && !isAboutOthers(one, about))
+                .anyMatch(one -> one.hasWrittenAny(entities) || mayHaveServedRemainingMessage(one));
+    }
+
+    private boolean mayHaveServedRemainingMessage(Earlier one) {
+        var step = one.step;
+        if (role(StepKind.of(step)) != Role.EFFECT || wasRefused(step) || !one.hadEffect()) {
+            return false;
+        }
+        return one.hasLostRequest()
+                ? StepKind.TRANSACTION.is(step) || mentions.isOfPresentSubject(step.target())
+                : !mentions.present(mentions.in(step.target(), step.request())).isEmpty();
     }
 
     private Verdict match(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
