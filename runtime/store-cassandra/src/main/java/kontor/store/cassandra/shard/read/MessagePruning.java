@@ -172,10 +172,13 @@ final class MessagePruning {
     }
 
     private CompletionStage<Void> write(int shard, List<Candidate> candidates, Instant before, AtomicLong deleted) {
+        // The request counts its messages before the log has accepted it.
+        var planned = new AtomicLong();
         return logs.writeAsOwner(
                         shard,
-                        new PruneRequest(shard, List.copyOf(candidates), before, deleted),
+                        new PruneRequest(shard, List.copyOf(candidates), before, planned),
                         (long) PRUNED_BYTES * candidates.size())
+                .thenRun(() -> deleted.addAndGet(planned.get()))
                 .exceptionallyCompose(
                         failure -> Code.FENCED.is(Cql.failure(failure).code())
                                 // The shard has moved to another node, which will prune it.
