@@ -31,11 +31,14 @@ final class Company implements AutoCloseable {
     private @Nullable Map<String, String> backedUp;
 
     private int persons;
+    private Path destination;
+    private boolean hasLeftEmbedded;
 
     Company(Path folder, PostgresServer server, boolean startsOnPostgres, RandomGenerator random) throws Exception {
         this.folder = folder;
         this.server = server;
         this.random = random;
+        this.destination = folder.resolve("backup");
         var settings = Installation.storageIn(folder) + (random.nextBoolean() ? Installation.keysIn(folder) : "");
         this.production =
                 startsOnPostgres ? Installation.on(server, folder, settings) : Installation.embedded(folder, settings);
@@ -126,7 +129,7 @@ final class Company implements AutoCloseable {
         backUp();
         double bases = isOnPostgres() ? 0 : desk.metric("kontor_store_backup_bases_total");
         var aside = Files.createTempDirectory(folder, "emptied");
-        try (var items = Files.list(folder.resolve("backup"))) {
+        try (var items = Files.list(destination)) {
             for (var item : items.filter(one -> !one.getFileName().toString().startsWith("."))
                     .toList()) {
                 Files.move(item, aside.resolve(item.getFileName()));
@@ -154,9 +157,15 @@ final class Company implements AutoCloseable {
     }
 
     private void move() throws Exception {
-        var target = isOnPostgres()
-                ? Installation.embedded(folder, production.settings())
-                : Installation.on(server, folder, production.settings());
+        var settings = production.settings();
+        // The manual asks for a new destination. A node insists on it only if another embedded store has used this one.
+        if (isOnPostgres() && hasLeftEmbedded) {
+            destination = Files.createTempDirectory(folder, "backup");
+            settings += "kontor.backup.to = \"%s\"\n".formatted(destination);
+        }
+        hasLeftEmbedded |= !isOnPostgres();
+        var target =
+                isOnPostgres() ? Installation.embedded(folder, settings) : Installation.on(server, folder, settings);
         desk.close();
         production.succeeds("move", "--to", target.conf());
         restart(target);
