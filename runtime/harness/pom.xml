@@ -14,7 +14,6 @@
   <description>./kontor bench: load generator, workloads, peers, JMH benchmarks.</description>
 
   <properties>
-    <kontor.test.classes>2</kontor.test.classes>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -4,18 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The whole command on the packaged jar, too short to measure anything. */
-@Execution(ExecutionMode.CONCURRENT)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BenchIT {
     /** The tests of runtime/dist train this start-up cache. A JVM that finds none starts without it. */
     private static final Path CACHE = Path.of("../node/target/kontor-node.aot").toAbsolutePath();
@@ -116,7 +109,6 @@ class BenchIT {
     }
 
     @Test
-    @Order(0) // It mostly waits, so the others run beside it.
     void aRollingRestartUnderLoadFailsNoRequestAndIsPlotted(@TempDir Path folder) {
         var command = Command.run(
                 "rolling",

@@ -28,12 +28,7 @@ record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String,
 
     /** How many of its classes run at a time. */
     int width() {
-        return Math.min(threads(), tests.size());
-    }
-
-    /** Even a single class can use several, if it lets its tests run concurrently. */
-    private int threads() {
-        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), slots);
+        return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), Math.min(slots, tests.size()));
     }
 
     /** The arguments of {@code java} that run it, and that put its results into a folder. */
@@ -41,7 +36,7 @@ record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String,
         var arguments = new ArrayList<>(module.jvmFlags());
         arguments.add("-ea");
         module.junitSettings().forEach((key, value) -> arguments.add("-D" + key + "=" + value));
-        arguments.add("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=" + threads());
+        arguments.add("-Djunit.jupiter.execution.parallel.config.fixed.parallelism=" + width());
         properties.forEach((key, value) -> arguments.add("-D" + key + "=" + value));
         arguments.addAll(List.of("-cp", classPath(), main.getName(), folder.toString()));
         tests.forEach(test -> arguments.add(test.name()));
