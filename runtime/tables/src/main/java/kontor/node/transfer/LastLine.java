@@ -12,6 +12,9 @@ final class LastLine {
     private static final Pattern DATE = Pattern.compile("\\d{1,4}[-/.]\\d{1,2}[-/.]\\d.*");
     private static final Pattern DECIMALS = Pattern.compile(".*\\d([.,]\\d{1,2}|[.,]\\d{4,})");
 
+    /** The sign of a negative amount that comes last, so that nothing is missing before it. */
+    private static final Pattern CLOSED = Pattern.compile(".*\\d[)-]");
+
     private int cells;
     private boolean allQuoted = true;
     private int decimals = -1;
@@ -44,7 +47,9 @@ final class LastLine {
         if (cells < 2 || cell.isEmpty()) {
             return cells > 2 && allQuoted ? "lacks the quotes of those above it" : null;
         }
-        if (decimals > 0 && padded && decimals(cell) < decimals) {
+        if (decimals > 0
+                && padded
+                && decimals(CLOSED.matcher(cell).matches() ? cell.substring(0, cell.length() - 1) : cell) < decimals) {
             return "has fewer decimals than all above it";
         }
         return cell.length() < dateLength - 2 ? "is shorter than the dates above it" : null;

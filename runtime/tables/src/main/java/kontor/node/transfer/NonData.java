@@ -33,6 +33,9 @@ final class NonData {
     private final BiFunction<Integer, JsonNode, @Nullable BigDecimal> numbers;
     private final long[] filled;
     private final Map<IdForm, Integer> forms = new HashMap<>();
+    /** The latest value of each column in the first pass. */
+    private final Map<Integer, JsonNode> above = new HashMap<>();
+
     private long rows;
     private long lastWideLine;
     private long lastWideLineWithId;
@@ -89,9 +92,20 @@ final class NonData {
         if (count(row) > 0 && !has(row, idColumn)) {
             lastLineWithoutId = row.line();
         }
-        if (has(row, idColumn) && hasWords(row)) {
+        if (has(row, idColumn) && hasWords(row) && !(hasGap(row) && hasOnlyPlacesOfNumbers(row))) {
             forms.merge(IdForm.of(id(row)), 1, Integer::sum);
         }
+        IntStream.range(0, filled.length).filter(i -> has(row, i)).forEach(i -> above.put(i, row.cell(i)));
+    }
+
+    // A subtotal whose amount is cut off, or is #REF!, must not make the labels of the other subtotals look like ids.
+    private boolean hasOnlyPlacesOfNumbers(Row row) {
+        return IntStream.range(0, filled.length)
+                .filter(i -> i != idColumn && has(row, i))
+                .allMatch(i -> {
+                    var cell = above.get(i);
+                    return cell != null && numbers.apply(i, cell) != null;
+                });
     }
 
     /** Begins a later pass. */
