@@ -25,7 +25,7 @@ final class Spelling {
     /** A control character, a part of a drawn box, or a symbol inside a word other than that of can’t or north–south. */
     private static final Pattern NEVER = Pattern.compile("[\\x80-\\x9f\\u2500-\\u259f\\p{Co}\\p{Cn}]"
             + "|\\p{L}[^\\p{ASCII}\\p{Ll}\\p{Lo}\\p{Lm}\\p{M}\\p{Z}’‘´–—…·\\u00ad]\\p{Ll}"
-            + "|\\p{Ll}[\\p{Lu}&&[^A-Z]]");
+            + "|[À-ÖØ-öø-ÿ][¡-¨¬¯±¶¸]+\\p{L}" + "|\\p{Ll}[\\p{Lu}&&[^A-Z]]");
 
     /** Letters and symbols in places where their languages hardly have them, but where those of another encoding fall. */
     private static final Pattern RARE =
