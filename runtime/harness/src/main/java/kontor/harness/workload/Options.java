@@ -308,9 +308,6 @@ public final class Options {
                         unless(
                                 workloads.contains(Workload.ROLLING) || (pause == USUAL_PAUSE && !upgrade),
                                 "--pause and --upgrade are for rolling"),
-                        unless(
-                                shards == null || (!stores.isEmpty() && !stores.contains(Store.EMBEDDED)),
-                                "--shards needs --store postgres or cassandra"),
                         unless(nodes.isEmpty() || peers.isEmpty(), "--nodes and --peer need a call each"),
                         unless(url == null || onlyTrack, "--url is for track and hot, not for " + workloads),
                         unless(
@@ -333,6 +330,9 @@ public final class Options {
                                 !upgrade || against != null,
                                 "--upgrade needs the earlier build: give it with --against"),
                         unless(shards == null || shards >= 1, "--shards is " + shards + "; expected 1 or more"),
+                        unless(
+                                shards == null || (!stores.isEmpty() && !stores.contains(Store.EMBEDDED)),
+                                "--shards needs --store postgres or cassandra"),
                         unless(pause >= 0, "--pause is " + pause + "; expected 0 or more"),
                         unless(due == null || due > 0, "--due is " + due + "; expected more than 0"),
                         unless(connections() >= 1, "--connections is " + connections + "; expected 1 or more"),
