@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kontor.examples.saas.AcmeAnalytics;
 import kontor.node.TestNode;
+import kontor.node.access.Caller;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +101,12 @@ class NodeCommandsTest {
         var mail = new String[] {"send", "Email.send", "{\"to\":\"x@y.z\",\"template\":\"none\"}", "--id", "mail"};
         assertThat(line.call(mail).exit()).isZero();
         var run = line.call("events", "mail", "--json").item().at("/runs/0/id").textValue();
+        // A run that is in a call is cancelled only when that call returns.
+        Caller.await(() -> !line.call("events", "mail", "--json")
+                .item()
+                .at("/runs/0/state")
+                .textValue()
+                .equals("running"));
         assertThat(line.call("cancel", run).out()).isEqualTo("run " + run + " is now cancelled\n");
         var again = line.call(
                 Stream.concat(Stream.of(mail), Stream.of("--wait", "60")).toArray(String[]::new));
