@@ -22,26 +22,22 @@ record ActivityRecorder(PrintWriter activities) implements TestExecutionListener
         if (Discovery.isClass(test)) {
             System.err.println("Running " + name);
         }
-        write(
-                test,
-                test.getSource().orElse(null) instanceof MethodSource ? name : "the set-up of " + name,
-                ownTimeout(test));
+        write(test, test.getSource().orElse(null) instanceof MethodSource ? name : "the set-up of " + name);
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (!Discovery.isClass(test)) {
-            write(test, "the set-up or clean-up after " + test.getLegacyReportingName(), ownTimeout(test));
+            write(test, "the set-up or clean-up after " + test.getLegacyReportingName());
         }
     }
 
-    private void write(TestIdentifier test, String description, Duration timeout) {
+    private void write(TestIdentifier test, String description) {
         // The dynamic tests of a factory share its timeout, because there may be no end to them.
         boolean isDynamic = test.getUniqueIdObject().getLastSegment().getType().startsWith("dynamic-");
         if (test.getParentId().isPresent() && !isDynamic) {
             var name = Discovery.className(test);
-            activities.println(new Activity(name, name, description, timeout).toLine());
-            activities.flush();
+            activities.println(new Activity(name, name, description, ownTimeout(test)).toLine());
         }
     }
 

@@ -7,8 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Runs batches in their order, as many at a time as there are slots for. A narrow batch may pass a wide one
- * that has no room yet. A failure stops none of the others. */
+/**
+ * Runs batches in their order, as many at a time as there are slots for. A narrow batch may pass a wide one that has no room yet. A
+ * failure stops none of the others.
+ */
 final class BatchQueue {
 
     private final List<Batch> waiting;
@@ -26,7 +28,7 @@ final class BatchQueue {
     void run(Report report) throws IOException, InterruptedException {
         while (!waiting.isEmpty() || !running.isEmpty()) {
             for (var batch : List.copyOf(waiting)) {
-                if (canStart(batch)) {
+                if ((batch.equals(waiting.getFirst()) || mayPass(batch)) && canStart(batch)) {
                     waiting.remove(batch);
                     running.add(new BatchProcess(batch, folderOf(batch)));
                 }
@@ -43,17 +45,17 @@ final class BatchQueue {
         }
     }
 
+    /** Those that pass share one slot, or they would keep the wide batch waiting until all of them had run. */
+    private boolean mayPass(Batch batch) {
+        return batch.width() <= 1
+                && running.stream()
+                        .map(BatchProcess::batch)
+                        .noneMatch(other -> other.width() == 1 && other.group() != Group.CLUSTER);
+    }
+
     /** A batch may exceed the slots by one, so that the last class of the batch before it does not keep a core idle. */
     private boolean canStart(Batch batch) {
         int used = running.stream().mapToInt(BatchProcess::slots).sum();
-        // Those that pass share one slot, or they would keep the wide batch waiting until all of them had run.
-        if (!batch.equals(waiting.getFirst())
-                && (batch.width() > 1
-                        || running.stream()
-                                .map(BatchProcess::batch)
-                                .anyMatch(other -> other.width() == 1 && other.group() != Group.CLUSTER))) {
-            return false;
-        }
         boolean hasRoom = used < slots && used + batch.width() <= slots + 1;
         return running.isEmpty()
                 || (hasRoom

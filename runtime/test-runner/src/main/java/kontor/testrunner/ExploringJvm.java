@@ -3,6 +3,7 @@ package kontor.testrunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,12 +32,17 @@ final class ExploringJvm {
 
     private static final class Candidate {
         final TestIdentifier test;
+        final Duration ownTimeout;
+        final int weight;
         long weightedNanos;
         int failures;
         int skipsInARow;
 
         Candidate(TestIdentifier test) {
             this.test = test;
+            this.ownTimeout = ActivityRecorder.ownTimeout(test);
+            this.weight = Exploration.weight(
+                    test.getTags().stream().map(TestTag::getName).toList());
         }
     }
 
@@ -81,16 +87,11 @@ final class ExploringJvm {
                 Discovery.className(test),
                 methodOf(test),
                 ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE));
-        activities.println(
-                new Activity(play.toText(), play.className(), play.method(), ActivityRecorder.ownTimeout(test))
-                        .toLine());
-        activities.flush();
+        activities.println(new Activity(play.toText(), play.className(), play.method(), candidate.ownTimeout).toLine());
         long began = System.nanoTime();
         var result = execute(test, play);
         results.println(result.toLine());
-        results.flush();
-        var tags = test.getTags().stream().map(TestTag::getName).toList();
-        candidate.weightedNanos += (System.nanoTime() - began) / Exploration.weight(tags);
+        candidate.weightedNanos += (System.nanoTime() - began) / candidate.weight;
         candidate.failures += result.hasFailed() ? 1 : 0;
         candidate.skipsInARow = result.hasFailed() || result.passed() > 0 ? 0 : candidate.skipsInARow + 1;
         if (candidate.failures == FAILURES_OF_A_TEST || candidate.skipsInARow == SKIPS_OF_A_TEST) {

@@ -35,15 +35,15 @@ record ProcessFamily(Process head, String variable) {
     void kill() {
         var members = members();
         head.children().forEach(ProcessHandle::destroyForcibly);
-        awaitExit(members);
+        awaitExit(members, GRACE_SECONDS);
         var left = Stream.concat(members.stream(), members().stream()).toList();
         left.forEach(ProcessHandle::destroyForcibly);
-        awaitExit(left);
+        awaitExit(left, GRACE_SECONDS);
     }
 
-    private static void awaitExit(List<ProcessHandle> processes) {
+    static void awaitExit(List<ProcessHandle> processes, int seconds) {
         CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, GRACE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(null, seconds, TimeUnit.SECONDS)
                 .join();
     }
 

@@ -1,5 +1,6 @@
 package kontor.testrunner;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -48,10 +49,7 @@ final class TestJvm {
         var request = request(DiscoverySelectors.selectClassesByName(classes));
         try (var results = writer(folder, RESULTS);
                 var activities = writer(folder, ACTIVITIES)) {
-            var recorder = new ResultRecorder(result -> {
-                results.println(result.toLine());
-                results.flush();
-            });
+            var recorder = new ResultRecorder(result -> results.println(result.toLine()));
             var xml = new LegacyXmlReportGeneratingListener(
                     folder, new PrintWriter(System.err, true, StandardCharsets.UTF_8));
             LauncherFactory.create().execute(request, recorder, new ActivityRecorder(activities), xml);
@@ -66,9 +64,9 @@ final class TestJvm {
                 .build();
     }
 
-    /** A file stream, because a channel would be closed by a test that leaves its thread interrupted. */
+    /** Flushes each line. It uses a file stream, because a channel would be closed by a test that leaves its thread interrupted. */
     static PrintWriter writer(Path folder, String name) throws IOException {
-        return new PrintWriter(folder.resolve(name).toFile(), StandardCharsets.UTF_8);
+        return new PrintWriter(new FileOutputStream(folder.resolve(name).toFile()), true, StandardCharsets.UTF_8);
     }
 
     private static void haltLater() {

@@ -35,9 +35,7 @@ record TestRun(Path root, Options options, PrintStream out) {
         var all = JvmProcess.allProcesses();
         if (!all.isEmpty()) {
             ProcessHandle.current().children().flatMap(ProcessHandle::children).forEach(ProcessHandle::destroy);
-            CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                    .completeOnTimeout(null, 5, TimeUnit.SECONDS)
-                    .join();
+            ProcessFamily.awaitExit(all, 5);
             all.forEach(ProcessHandle::destroyForcibly);
         }
         // ./kontor took this lock before the build, and was then replaced by this process.

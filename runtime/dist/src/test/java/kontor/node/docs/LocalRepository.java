@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A local Maven repository without Kontor's artifacts. Public artifacts come from the machine's own repository, so that
  * nothing is downloaded again.
  */
-final class LocalRepository implements AutoCloseable {
+public final class LocalRepository implements AutoCloseable {
     private static final String GROUP = "kontor";
 
     private final Path folder;
@@ -39,7 +39,7 @@ final class LocalRepository implements AutoCloseable {
     }
 
     /** The repository of the current build, as reported by Surefire and Failsafe. */
-    private static Path machines() {
+    public static Path machines() {
         var told = System.getProperty("localRepository");
         return told == null ? Path.of(System.getProperty("user.home"), ".m2", "repository") : Path.of(told);
     }

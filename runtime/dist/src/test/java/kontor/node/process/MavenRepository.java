@@ -2,25 +2,18 @@ package kontor.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kontor.node.docs.LocalRepository;
 
 /** The local repository from which Maven has built this checkout. */
 final class MavenRepository {
-    private static final Path FOLDER = folder();
+    private static final Path FOLDER = LocalRepository.machines();
 
     private MavenRepository() {}
-
-    // Maven's settings can put it anywhere, so it is found from com/typesafe/config/VERSION/JAR.
-    private static Path folder() {
-        var jar = Config.class.getProtectionDomain().getCodeSource().getLocation();
-        return Path.of(URI.create(jar.toString())).resolve("../../../../..").normalize();
-    }
 
     /** Returns the file of {@code GROUP:ARTIFACT:VERSION[:jar:CLASSIFIER]}. Maven fetches a version that the build no longer uses. */
     static Path jar(String coordinates) throws IOException, InterruptedException {
