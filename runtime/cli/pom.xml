@@ -16,6 +16,8 @@
   <properties>
     <!-- Many tests wait for a node. -->
     <kontor.test.classes>4</kontor.test.classes>
+    <!-- The tests of copies and restores wait for markers in real time. ClaimTest and the tests of dist have the real period. -->
+    <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler} -Dkontor.test.marker-renewal-millis=1000</kontor.test.flags>
   </properties>
 
   <dependencies>

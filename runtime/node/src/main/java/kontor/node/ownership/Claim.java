@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /** One process's view of who owns one storage. Only {@link #decide} waits. */
 final class Claim {
-    /** The age at which the owner's nodes replace a marker. */
-    static final Duration RENEWAL = Duration.ofSeconds(5);
+    /** The age at which the owner's nodes replace a marker. Tests shorten it; the margins for a slow owner stay the same. */
+    static final Duration RENEWAL = Duration.ofMillis(Long.getLong("kontor.test.marker-renewal-millis", 5_000));
 
     /** A marker that stays the same for this long has no running owner. */
-    static final Duration SILENCE = Duration.ofSeconds(12);
+    static final Duration SILENCE = RENEWAL.plusSeconds(7);
 
     /** The longest time between two markers of a running owner. */
-    private static final Duration LATE_RENEWAL = Duration.ofSeconds(8);
+    private static final Duration LATE_RENEWAL = RENEWAL.plusSeconds(3);
 
     /** A marker of this age is not watched, whatever the difference between the clocks. */
     private static final Duration LONG_AGO = Duration.ofDays(1);

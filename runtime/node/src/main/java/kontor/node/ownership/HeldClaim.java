@@ -21,7 +21,7 @@ final class HeldClaim implements AutoCloseable {
     private static final Duration LOOK = Claim.RENEWAL.dividedBy(2).plusMillis(50);
 
     /** How long a look counts as proof. It is shorter than the silence after which another store may take over. */
-    private static final Duration PROOF = Duration.ofSeconds(4);
+    private static final Duration PROOF = Claim.RENEWAL.multipliedBy(4).dividedBy(5);
 
     /** How long a start waits for the first answer of the storage. */
     private static final Duration ANSWER = Duration.ofSeconds(3);
