@@ -188,7 +188,7 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
 
     /** Returns the model together with the analysis of the class files. */
     public BusinessCode code() {
-        var code = inContext(() -> new BusinessCode(indexes(), classes, this::classFile));
+        var code = inContext(() -> new BusinessCode(indexes(), classes, this::classFile, this::resource));
         holding(code.model());
         return code;
     }
@@ -244,7 +244,11 @@ public record Businesses(List<Class<? extends Business>> classes, ClassLoader lo
     }
 
     private byte @Nullable [] classFile(String internalName) {
-        try (var in = loader.getResourceAsStream(internalName + ".class")) {
+        return resource(internalName + ".class");
+    }
+
+    private byte @Nullable [] resource(String path) {
+        try (var in = loader.getResourceAsStream(path)) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

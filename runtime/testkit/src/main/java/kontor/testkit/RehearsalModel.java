@@ -69,13 +69,14 @@ final class RehearsalModel {
         if (!classes.contains(BuiltIn.class)) {
             classes.add(BuiltIn.class);
         }
-        var code = new BusinessCode(indexes, classes, name -> bytes(loader, name));
+        var code =
+                new BusinessCode(indexes, classes, name -> bytes(loader, name + ".class"), path -> bytes(loader, path));
         LAST.set(new Read(List.copyOf(businesses), loader, code));
         return code;
     }
 
-    private static byte @Nullable [] bytes(ClassLoader loader, String internalName) {
-        try (var in = loader.getResourceAsStream(internalName + ".class")) {
+    private static byte @Nullable [] bytes(ClassLoader loader, String path) {
+        try (var in = loader.getResourceAsStream(path)) {
             return in == null ? null : in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

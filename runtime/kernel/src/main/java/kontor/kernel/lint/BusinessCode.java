@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
+import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.policy.Policies;
 import kontor.kernel.provision.Need;
@@ -45,12 +47,15 @@ public final class BusinessCode {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> businesses,
             Function<String, byte @Nullable []> classes,
+            Function<String, byte @Nullable []> resources,
+            RuleAnalysis rules,
             List<Need> needs,
             Set<String> awaited,
             Set<String> withoutUndo) {
         Model addTo(Model built) {
             return built.in(new Deployment("", 0, Lineage.NONE, Map.of(), awaited))
-                    .withoutUndoIn(withoutUndo);
+                    .withoutUndoIn(withoutUndo)
+                    .with(rules);
         }
     }
 
@@ -63,6 +68,16 @@ public final class BusinessCode {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> businesses,
             Function<String, byte @Nullable []> classes) {
+        this(indexes, businesses, classes, _ -> null);
+    }
+
+    /** Reads businesses together with their templates. {@code resources} returns a file of the release by its path, or null. */
+    @ApiStatus.Internal
+    public BusinessCode(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> businesses,
+            Function<String, byte @Nullable []> classes,
+            Function<String, byte @Nullable []> resources) {
         var wires = new Wires(
                 indexes.stream().<Class<?>>map(BusinessCode::vocabulary).toList());
         var files = new ClassFiles(classes);
@@ -77,10 +92,16 @@ public final class BusinessCode {
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
         var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll);
+        var authors = businesses.stream()
+                .filter(type -> type != BuiltIn.class)
+                .map(DataUse::nameOf)
+                .toList();
         this.analysis = new Analysis(
                 indexes,
                 businesses,
                 classes,
+                resources,
+                new DataScan(built, facts, wires, new ClassIndex(new ClassFiles(classes), authors), own, resources),
                 needs,
                 WaitScan.awaited(own, wires),
                 facts.undos().rulesWithoutUndo(own));
@@ -112,7 +133,7 @@ public final class BusinessCode {
                 resources::putAll);
         return bodies.equals(facts.fingerprints().keySet())
                 ? new BusinessCode(this, built, resources)
-                : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes());
+                : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes(), analysis.resources());
     }
 
     private static Class<?> vocabulary(Index index) {

@@ -6,6 +6,8 @@ import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.StackMapFrameInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
@@ -20,13 +22,14 @@ import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +61,11 @@ final class Operands {
             return UNKNOWN;
         }
 
+        /** A value of which a cast or a stack map frame says the class, as a descriptor. */
+        default Object typed(Object value, String descriptor) {
+            return value;
+        }
+
         /** Sees the line of the instructions that follow. */
         default void at(int line) {}
 
@@ -81,18 +89,19 @@ final class Operands {
     /** Begins with values for the method's parameters, by their slots. */
     static void follow(CodeModel code, Interpreter interpreter, Map<Integer, Object> parameters) {
         var elements = code.elementList();
-        var joins = new HashSet<Label>();
+        var joins = new HashMap<Label, StackMapFrameInfo>();
         code.findAttribute(Attributes.stackMapTable())
-                .ifPresent(table -> table.entries().forEach(frame -> joins.add(frame.target())));
+                .ifPresent(table -> table.entries().forEach(frame -> joins.put(frame.target(), frame)));
         var stores = elements.stream()
                 .filter(StoreInstruction.class::isInstance)
                 .collect(Collectors.groupingBy(store -> ((StoreInstruction) store).slot(), Collectors.counting()));
         var operands = new Operands(interpreter);
         operands.variables.putAll(parameters);
         for (var element : elements) {
-            if (element instanceof LabelTarget target && joins.contains(target.label())) {
+            if (element instanceof LabelTarget target && joins.containsKey(target.label())) {
                 operands.stack.clear();
                 operands.variables.keySet().removeIf(slot -> stores.getOrDefault(slot, 0L) > 1);
+                operands.enter(Objects.requireNonNull(joins.get(target.label())));
             } else if (element instanceof LineNumber number) {
                 operands.line = number.line();
                 interpreter.at(number.line());
@@ -101,6 +110,21 @@ final class Operands {
                 operands.previous = instruction;
             }
         }
+    }
+
+    private void enter(StackMapFrameInfo frame) {
+        frame.stack().forEach(type -> stack.push(valueOf(type)));
+        int slot = 0;
+        for (var type : frame.locals()) {
+            variables.putIfAbsent(slot, valueOf(type));
+            slot += type == SimpleVerificationTypeInfo.LONG || type == SimpleVerificationTypeInfo.DOUBLE ? 2 : 1;
+        }
+    }
+
+    private Object valueOf(StackMapFrameInfo.VerificationTypeInfo type) {
+        return type instanceof StackMapFrameInfo.ObjectVerificationTypeInfo object
+                ? interpreter.typed(UNKNOWN, object.classSymbol().descriptorString())
+                : UNKNOWN;
     }
 
     private void execute(Instruction instruction) {
@@ -134,6 +158,10 @@ final class Operands {
                     stored.add(operands.getLast());
                 }
             }
+            case TypeCheckInstruction cast
+            when cast.opcode() == Opcode.CHECKCAST ->
+                stack.push(interpreter.typed(
+                        pop(1).getFirst(), cast.type().asSymbol().descriptorString()));
             case ArrayLoadInstruction _ -> replace(2, UNKNOWN);
             case ConvertInstruction _ -> replace(1, UNKNOWN);
             case OperatorInstruction operator ->
@@ -148,7 +176,7 @@ final class Operands {
                     case DUP -> stack.push(stack.isEmpty() ? UNKNOWN : stack.element());
                     case DUP2 -> duplicateElementAddress();
                     case POP -> pop(1);
-                    case CHECKCAST -> {}
+
                     default -> stack.clear();
                 }
             }

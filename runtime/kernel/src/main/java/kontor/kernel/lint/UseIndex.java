@@ -40,7 +40,7 @@ final class UseIndex {
                 .toList();
     }
 
-    private List<Method> initialisers(String owner) {
+    List<Method> initialisers(String owner) {
         var all = new ArrayList<>(classes.methods(owner, "<clinit>"));
         all.addAll(classes.methods(owner, "<init>"));
         return all;

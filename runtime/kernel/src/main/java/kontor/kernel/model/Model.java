@@ -43,6 +43,7 @@ public final class Model {
 
     private final Map<String, String> ruleAliases;
     private final Set<String> withoutUndo;
+    private final RuleAnalysis analysis;
 
     Model(
             Map<String, NounModel> nouns,
@@ -52,7 +53,9 @@ public final class Model {
             List<String> businesses,
             Map<String, Policy> policies,
             Deployment deployment,
-            Set<String> withoutUndo) {
+            Set<String> withoutUndo,
+            RuleAnalysis analysis) {
+        this.analysis = analysis;
         this.withoutUndo = withoutUndo;
         var lineage = deployment.lineage();
         this.deployment = deployment;
@@ -97,12 +100,23 @@ public final class Model {
         all.addAll(other.awaited());
         var joined = new Deployment(
                 other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all, other.timeline());
-        return new Model(nouns, verbs, rules, triggers, businesses, policies, joined, withoutUndo);
+        return new Model(nouns, verbs, rules, triggers, businesses, policies, joined, withoutUndo, analysis);
     }
 
     /** Returns a copy which knows that the rules with these fingerprints register no compensation. Internal. */
     public Model withoutUndoIn(Set<String> fingerprints) {
-        return new Model(nouns, verbs, rules, triggers, businesses, policies, deployment, fingerprints);
+        return new Model(nouns, verbs, rules, triggers, businesses, policies, deployment, fingerprints, analysis);
+    }
+
+    /** Returns a copy that knows the class files of its rules. */
+    @ApiStatus.Internal
+    public Model with(RuleAnalysis known) {
+        return new Model(nouns, verbs, rules, triggers, businesses, policies, deployment, withoutUndo, known);
+    }
+
+    @ApiStatus.Internal
+    public RuleAnalysis analysis() {
+        return analysis;
     }
 
     /** Whether the code that a run follows may register a compensation. Internal. */

@@ -100,7 +100,8 @@ public final class ModelBuilder {
                 builder.businesses,
                 builder.policies,
                 alone,
-                Set.of());
+                Set.of(),
+                RuleAnalysis.NONE);
         builder.lineage.refuseAmbiguity(model);
         eager.accept(builder.resources);
         return model;

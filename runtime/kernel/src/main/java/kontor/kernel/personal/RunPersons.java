@@ -307,7 +307,13 @@ public final class RunPersons {
 
     /** Returns the persons of a value whose origin is unknown: all that the run has seen or, if there are many, those of its message. */
     public Set<String> behindAnything() {
-        return withConversing(persons(groups.size() <= MAX_SHARING ? groups : ofMessage));
+        return withConversing(persons(areMany() ? ofMessage : groups));
+    }
+
+    /** Whether the run has seen more persons than {@link #behindAnything} returns. */
+    @ApiStatus.Internal
+    public boolean areMany() {
+        return groups.size() > MAX_SHARING;
     }
 
     private Set<String> withConversing(Set<String> persons) {

@@ -13,6 +13,7 @@ import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Reports what a release would do to the runs and rows of a store, without changing anything. */
@@ -26,6 +27,16 @@ public final class ChangeCheck {
     /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
     public static final class NotTried extends RuntimeException {
         private static final long serialVersionUID = 1L;
+
+        /** For a run with steps that were recorded without their arguments. */
+        @ApiStatus.Internal
+        public NotTried() {
+            super(
+                    "its steps fit, and the node compares the values that they have used when it wakes",
+                    null,
+                    false,
+                    false);
+        }
 
         public NotTried(String call) {
             super("a replay would execute " + call + " outside a step", null, false, false);

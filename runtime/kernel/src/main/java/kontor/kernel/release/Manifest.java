@@ -5,17 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.policy.Opening;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +73,8 @@ public record Manifest(
      * @param fingerprint the fingerprint of its code
      * @param words the nouns and verbs that its code names
      * @param collects the numbers of its debounce or batch; null if it has neither, and in manifests of earlier versions
+     * @param uses for each noun and awaited message, the paths of the components that its code uses, with the types of those that it
+     *     reads; null in manifests of earlier versions
      */
     public record Rule(
             @Nullable String answers,
@@ -78,7 +84,21 @@ public record Manifest(
             List<String> words,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String collects) {
+            String collects,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Map<String, Map<String, String>> uses) {
+        /** A rule of which it is unknown which components it uses. */
+        public Rule(
+                @Nullable String answers,
+                @Nullable String schedule,
+                RuleModel.Options options,
+                String fingerprint,
+                List<String> words,
+                @Nullable String collects) {
+            this(answers, schedule, options, fingerprint, words, collects, null);
+        }
+
         /** A rule that has neither a debounce nor a batch. */
         public Rule(
                 @Nullable String answers,
@@ -148,10 +168,28 @@ public record Manifest(
                                 rule.options(),
                                 rule.fingerprint(),
                                 List.copyOf(code.words(rule)),
-                                Rule.collectsOf(rule)));
+                                Rule.collectsOf(rule),
+                                usesOf(rule, model)));
             }
         }
         return manifest;
+    }
+
+    private static Map<String, Map<String, String>> usesOf(RuleModel rule, Model model) {
+        var use = model.analysis().dataOf(rule.name());
+        var uses = new TreeMap<String, Map<String, String>>();
+        BiConsumer<String, DataUse.Component> add =
+                (word, component) -> uses.computeIfAbsent(word, _ -> new TreeMap<>())
+                        .put(component.path(), component.isRead() ? type(component.field()) : "");
+        model.nouns().forEach(noun -> use.inRows(noun).forEach(component -> add.accept(noun.name(), component)));
+        for (var type : use.awaited()) {
+            if (model.verb(type) instanceof VerbModel verb) {
+                use.in(verb.shape()).stream()
+                        .filter(DataUse.Component::isRead)
+                        .forEach(component -> add.accept(type, component));
+            }
+        }
+        return uses;
     }
 
     /** Returns the fields of a declared verb, or of the noun whose write causes a type; null if it has none of this name. */

@@ -85,7 +85,8 @@ final class RunsCheck {
             return Resumption.notKept(run);
         }
         var own = store.manifest(model.releaseOf(run));
-        for (var word : Objects.requireNonNull(own.rules().get(kept.name())).words()) {
+        var described = Objects.requireNonNull(own.rules().get(kept.name()));
+        for (var word : described.words()) {
             if (own.nouns().containsKey(word) && model.noun(word) == null) {
                 return "its own code uses the noun " + word + ", which is gone";
             }
@@ -102,7 +103,7 @@ final class RunsCheck {
                 return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
             }
         }
-        return null;
+        return UsedComponents.obstacle(own, described, model);
     }
 
     long counted() {

@@ -1,12 +1,14 @@
 package kontor.kernel.run;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Replays a run's recorded steps with other code, and stops after them: the host has no store, no entities and no connectors. */
 public final class DryRun {
@@ -18,6 +20,16 @@ public final class DryRun {
      * @param threads gives each replay a virtual thread, which is abandoned at its end
      */
     public static CompletableFuture<Optional<String>> obstacle(Model model, OpenRun open, Executor threads) {
+        return verdict(model, open, threads).thenApply(Verdict::obstacle);
+    }
+
+    /** The reason why a run cannot move, if any. Otherwise {@code needsOwnCode} says that only a node can tell whether it will. */
+    @ApiStatus.Internal
+    public record Verdict(Optional<String> obstacle, boolean needsOwnCode) {}
+
+    /** Like {@link #obstacle}, but says if the record was not enough. */
+    @ApiStatus.Internal
+    public static CompletableFuture<Verdict> verdict(Model model, OpenRun open, Executor threads) {
         return replay(
                 model,
                 new Ticket(
@@ -35,10 +47,11 @@ public final class DryRun {
                 .following(
                         open.run().release().forcing(Integer.MAX_VALUE),
                         open.run().fingerprint());
-        return replay(model, new Ticket(run, open.message(), open.steps(), false), threads);
+        return replay(model, new Ticket(run, open.message(), open.steps(), false), threads)
+                .thenApply(Verdict::obstacle);
     }
 
-    private static CompletableFuture<Optional<String>> replay(Model model, Ticket ticket, Executor threads) {
+    private static CompletableFuture<Verdict> replay(Model model, Ticket ticket, Executor threads) {
         var host = new Host(model, ticket.run().startedAt());
         threads.execute(() -> {
             try {
@@ -51,7 +64,7 @@ public final class DryRun {
     }
 
     private static final class Host extends ReplayHost {
-        private final CompletableFuture<Optional<String>> verdict = new CompletableFuture<>();
+        private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
 
         Host(Model model, Instant clock) {
             super(model, clock);
@@ -59,12 +72,17 @@ public final class DryRun {
 
         @Override
         public void fits() {
-            end(Optional.empty());
+            end(new Verdict(Optional.empty(), false));
+        }
+
+        @Override
+        public void fitsIfSame(Map<Integer, StepArguments> unchecked) {
+            end(new Verdict(Optional.empty(), true));
         }
 
         @Override
         public void differs(String reason) {
-            end(Optional.of(reason));
+            end(new Verdict(Optional.of(reason), false));
         }
 
         @Override
@@ -72,8 +90,8 @@ public final class DryRun {
             differs("the run whose each(...) it belongs to was deleted");
         }
 
-        private void end(Optional<String> obstacle) {
-            verdict.complete(obstacle);
+        private void end(Verdict found) {
+            verdict.complete(found);
             abandonThread();
         }
     }

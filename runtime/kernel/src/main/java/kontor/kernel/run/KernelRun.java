@@ -200,7 +200,9 @@ public final class KernelRun implements Run {
                                     reason
                                             + ". Deploy the old code once more, or cancel its runs and send their messages again"));
         }
-        return new FileSteps(host, steps).withWholeBody(steps.code().translate(steps.message()));
+        var message = steps.code().translate(steps.message());
+        steps.data().payload(message.type(), message.data());
+        return new FileSteps(host, steps).withWholeBody(message);
     }
 
     NounModel noun(String name) {
@@ -274,8 +276,12 @@ public final class KernelRun implements Run {
     public <P, R> R ask(Command<P, R> command, P payload) {
         var reply = Values.done(messages.ask(command, payload));
         var verb = steps.code().verb(command.name());
-        return Values.of(
-                verb == null || verb.reply() == null ? reply : Translation.value(verb.reply(), reply), command.reply());
+        steps.arguments().see(command.reply());
+        if (verb != null && verb.reply() != null) {
+            reply = Translation.value(verb.reply(), reply);
+            steps.data().received(verb.reply(), reply);
+        }
+        return Values.of(reply, command.reply());
     }
 
     private static <T> T value(Outcome outcome, Class<T> type) {
@@ -456,14 +462,17 @@ public final class KernelRun implements Run {
     @Override
     public <T extends @Nullable Object> T step(String name, StepPolicy policy, Class<T> type, StepBody<T> body) {
         OwnCode.Work work = attempt -> attempt.stored(body.run(attempt.key()));
-        return own.take(new OwnStep(StepKind.STEP, name, policy, type), work, type);
+        return own.take(new OwnStep(StepKind.STEP, name, policy, type), body, work, type);
     }
 
     @Override
     public <T extends @Nullable Object> T sql(SqlStep step, Class<T> type, SqlBody<T> body) {
         var databases = host.provisions().databases();
         return own.take(
-                SqlSteps.of(step, type, databases), SqlSteps.work(step, type, body, databases, steps.personal()), type);
+                SqlSteps.of(step, type, databases),
+                body,
+                SqlSteps.work(step, type, body, databases, steps.personal()),
+                type);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import kontor.kernel.message.Outcome.Refused;
@@ -110,6 +111,33 @@ public final class Resumption implements Trial {
         choose(
                 run.release().movedTo(newest.release(), host.clock()),
                 Objects.requireNonNull(newest.rule(run.rule())).fingerprint());
+    }
+
+    /** Gets the missing arguments from a replay of the run's own code. Without that code, the newest is the best there is. */
+    @Override
+    public void fitsIfSame(Map<Integer, StepArguments> unchecked) {
+        if (newest.keptRuleOf(run) == null) {
+            fits();
+            return;
+        }
+        var own = ownRelease("only its own code can tell which values its steps have used");
+        KernelRun.execute(ticket, Objects.requireNonNull(own.rule(run.rule())), own, host, new Trial() {
+            @Override
+            public Map<Integer, StepArguments> claimed() {
+                return unchecked;
+            }
+
+            @Override
+            public void fits() {
+                Resumption.this.fits();
+                KernelRun.execute(ticket, Objects.requireNonNull(newest.rule(run.rule())), host);
+            }
+
+            @Override
+            public void differs(String reason) {
+                Resumption.this.differs(reason);
+            }
+        });
     }
 
     @Override

@@ -1,6 +1,7 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 import org.jetbrains.annotations.ApiStatus;
 
 /** A listener that learns, before any effect, whether a run's recorded steps fit the code that replays them. */
@@ -8,6 +9,16 @@ import org.jetbrains.annotations.ApiStatus;
 public interface Trial {
     /** Reports that the code has requested all recorded steps. If this returns, the run continues with that code. */
     void fits();
+
+    /** Like {@link #fits}, but some steps were recorded without arguments. These are the code's, by the index of their step. */
+    default void fitsIfSame(Map<Integer, StepArguments> unchecked) {
+        fits();
+    }
+
+    /** If the code is the run's own, returns the arguments that other code has for its steps. */
+    default Map<Integer, StepArguments> claimed() {
+        return Map.of();
+    }
 
     /** Reports that the code requests other steps. Never returns. */
     void differs(String reason);

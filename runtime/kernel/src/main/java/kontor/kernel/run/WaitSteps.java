@@ -64,6 +64,9 @@ public final class WaitSteps {
         var isRow = steps.code().noun(event.payload()) != null && (verb == null || !verb.external());
         Function<JsonNode, P> payload = data -> {
             var own = verb == null ? data : Translation.value(verb.shape(), data);
+            if (verb != null) {
+                steps.data().received(verb.shape(), own);
+            }
             return isRow ? Values.row(own, event.payload()) : Values.of(own, event.payload());
         };
         var found = first(cases, until, data -> test == null || test.test(payload.apply(data)));

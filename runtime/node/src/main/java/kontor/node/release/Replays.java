@@ -27,14 +27,14 @@ record Replays(BusinessCode code) {
         refuseKnownCalls(model, open);
         var fence = new AtomicReference<Fence>();
         // If the replay does not end, its fence stays.
-        var obstacle = replay(model, open, task -> {
+        var verdict = replay(model, open, task -> {
             var thread = Thread.ofVirtual().unstarted(task);
             fence.set(Fence.around(thread));
             thread.start();
         });
         try (var ended = Objects.requireNonNull(fence.get())) {
             refuseStopped(ended);
-            return obstacle;
+            return obstacle(verdict, model, open);
         }
     }
 
@@ -52,7 +52,7 @@ record Replays(BusinessCode code) {
     }
 
     static Optional<String> unfenced(Model model, OpenRun open) {
-        return replay(model, open, Thread::startVirtualThread);
+        return obstacle(replay(model, open, Thread::startVirtualThread), model, open);
     }
 
     private void refuseKnownCalls(Model model, OpenRun open) {
@@ -71,11 +71,19 @@ record Replays(BusinessCode code) {
         }
     }
 
-    private static Optional<String> replay(Model model, OpenRun open, Executor threads) {
+    private static Optional<String> obstacle(DryRun.Verdict verdict, Model model, OpenRun open) {
+        if (verdict.needsOwnCode() && model.keptRuleOf(open.run()) != null) {
+            throw new NotTried();
+        }
+        return verdict.obstacle();
+    }
+
+    private static DryRun.Verdict replay(Model model, OpenRun open, Executor threads) {
         try {
-            return DryRun.obstacle(model, open, threads)
+            return DryRun.verdict(model, open, threads)
                     .orTimeout(REPLAY_SECONDS, TimeUnit.SECONDS)
                     .join();
+
         } catch (CompletionException e) {
             throw new KontorException(
                     Code.ENDLESS_REPLAY,

@@ -17,6 +17,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.personal.RunPersons;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WriteRule;
@@ -113,11 +114,28 @@ final class RunSealer {
                 step.kind(),
                 step.target(),
                 step.hash().equals(Erasure.HASH) ? step.hash() : seals.seal(names, step.hash()),
-                request == StepKind.Request.WAITS ? wait(plain, names) : seals.seal(names, plain),
+                request == StepKind.Request.WAITS
+                        ? wait(plain, names)
+                        : seals.seal(names, withArguments(step, entities)),
                 step.outcome() == null ? null : outcome(step, step.outcome(), entities),
                 step.startedAt(),
                 step.endedAt(),
                 step.attempts());
+    }
+
+    // A digest must go with each person that the run has seen. If those are too many, it is not stored.
+    private JsonNode withArguments(StepRecord step, EntitySealer entities) {
+        if (!StepArguments.areIn(step)) {
+            return step.request();
+        }
+        var request = (ObjectNode) StepArguments.without(step);
+        return persons.areMany()
+                ? request
+                : request.set(
+                        StepArguments.MEMBER,
+                        seals.seal(
+                                keys(persons.behindAnything(), entities),
+                                step.request().get(StepArguments.MEMBER)));
     }
 
     // The structure stays readable: the shard ends a step's waits by their number, even when the values are erased.

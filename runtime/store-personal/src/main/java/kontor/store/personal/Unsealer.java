@@ -28,6 +28,7 @@ import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EachState;
@@ -190,7 +191,8 @@ final class Unsealer {
 
     private StepRecord step(StepRecord stored) {
         int before = erased;
-        var request = json(stored.request());
+        // A step is whole without the digests of its arguments.
+        var request = (StepArguments.areIn(stored) ? new Unsealer(seals) : this).json(stored.request());
         var outcome = stored.outcome() == null ? null : outcome(stored.outcome());
         var hash = text(stored.hash(), Erasure.HASH);
         return new StepRecord(

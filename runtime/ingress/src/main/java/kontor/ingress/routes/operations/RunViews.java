@@ -21,6 +21,7 @@ import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
@@ -200,7 +201,7 @@ final class RunViews {
                 step.index(),
                 step.kind(),
                 missing == null ? step.target() : step.target().split("/", 2)[0],
-                missing == null ? step.request() : null,
+                missing == null ? StepArguments.without(step) : null,
                 missing == null && step.outcome() instanceof Outcome.Done(var value) ? value : null,
                 error(step.outcome(), missing),
                 stackTrace(step.outcome(), missing),

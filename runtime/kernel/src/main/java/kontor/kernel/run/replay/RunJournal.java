@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.StackTraces;
@@ -18,6 +19,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
@@ -28,6 +30,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
@@ -61,6 +64,8 @@ public final class RunJournal {
     private final WindDown windDown;
     private final int forced;
     private final boolean hasOwnCode;
+    private final boolean isOtherCode;
+    private final Map<Integer, StepArguments> unchecked = new HashMap<>();
     /** Null once it is known that the code fits. */
     private @Nullable Trial trial;
 
@@ -89,6 +94,10 @@ public final class RunJournal {
         this.forced = ticket.run().release().forced();
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
+        this.isOtherCode = hasOwnCode
+                || (trial != null
+                        && code.rule(ticket.run().rule()) instanceof RuleModel rule
+                        && !rule.fingerprint().equals(ticket.run().fingerprint()));
         this.host = host;
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
@@ -166,11 +175,22 @@ public final class RunJournal {
         return chance++;
     }
 
+    /** Returns how many numbers {@link #chance} has given. */
+    int drawn() {
+        return chance % CHANCES;
+    }
+
     // --- steps
 
     /** Begins a step. Returns its record, or null if the step is new. Stops the run if another step was recorded in its place. */
     @Nullable
     public StepRecord begin(StepKind kind, String target, JsonNode request) {
+        return begin(kind, target, request, _ -> {});
+    }
+
+    /** Begins a step, and shows a matching record to a further check before a trial can end. */
+    @Nullable
+    public StepRecord begin(StepKind kind, String target, JsonNode request, Consumer<StepRecord> check) {
         if (isCollecting) {
             throw insideTransaction((kind + " " + target.split("/", 2)[0]).strip());
         }
@@ -180,7 +200,7 @@ public final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
-        var before = replay(index, kind, target, request);
+        var before = replay(index, kind, target, request, check);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
     }
@@ -302,7 +322,8 @@ public final class RunJournal {
         skipped++;
     }
 
-    private @Nullable StepRecord replay(int step, StepKind kind, String target, JsonNode request) {
+    private @Nullable StepRecord replay(
+            int step, StepKind kind, String target, JsonNode request, Consumer<StepRecord> check) {
         var before = compensations.isBeyond(step) ? null : recorded.get(step);
         if (before != null && !before.hash().equals(hash) && !isEquivalent(before, kind, target, request)) {
             if (trial != null) {
@@ -315,6 +336,9 @@ public final class RunJournal {
                             + ", now the code asks for " + brief(kind.word(), target, request)
                             + "; use the clock, randomness and I/O only through steps. Retry with --newest, or cancel the run",
                     StackTraces.here()));
+        }
+        if (before != null) {
+            check.accept(before);
         }
         if (compensations.isReplaying() && (before == null || before.outcome() == null)) {
             compensate();
@@ -365,6 +389,37 @@ public final class RunJournal {
         }
     }
 
+    boolean isOnTrial() {
+        return trial != null;
+    }
+
+    /** Whether code is on trial that may not be the run's own. */
+    boolean triesOtherCode() {
+        return trial != null && isOtherCode;
+    }
+
+    /** Whether an operator has forced a move after all that the code has read so far. */
+    boolean isAmongForced() {
+        return forced > 0 && next <= forced;
+    }
+
+    /** Checks, for code on trial, that its body for a recorded step has the same arguments. */
+    void requireArguments(StepRecord step, Supplier<StepArguments> arguments) {
+        var claimed = trial == null ? null : trial.claimed().get(step.index());
+        if (isForced(step) || (claimed == null && !triesOtherCode())) {
+            return;
+        }
+        var own = arguments.get();
+        var other = claimed == null ? StepArguments.of(step) : claimed;
+        if (other == null && !own.areTrivial()) {
+            unchecked.put(step.index(), own);
+        }
+        var difference = other == null ? null : other.difference(own);
+        if (difference != null) {
+            differs("step " + step.index() + " was " + StepMatch.brief(step.kind(), step.target()) + ", " + difference);
+        }
+    }
+
     private void endOfRecord() {
         var over = trial;
         if (over != null) {
@@ -372,7 +427,11 @@ public final class RunJournal {
                 over.differs("step " + levels.nextEach() + " was the each(...) of this row");
             }
             trial = null;
-            over.fits();
+            if (unchecked.isEmpty()) {
+                over.fits();
+            } else {
+                over.fitsIfSame(unchecked);
+            }
         }
     }
 

@@ -63,6 +63,8 @@ public final class Steps {
     private final EachLevels levels;
     private final RunJournal journal;
     private final CallAttempts calls;
+    private final ReadData data;
+    private final ArgumentCheck arguments;
     private final SeenMessages seen = new SeenMessages();
     private final Set<String> generatedIds = new HashSet<>();
     private Instant now;
@@ -77,6 +79,8 @@ public final class Steps {
         this.levels = new EachLevels(ticket, host);
         this.journal = new RunJournal(ticket, levels, host, code, trial);
         this.calls = new CallAttempts(ticket, host, journal);
+        this.data = new ReadData(code, rule, journal, isOldRelease());
+        this.arguments = new ArgumentCheck(code, rule, journal);
         this.now = levels.startedAt();
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
@@ -102,8 +106,17 @@ public final class Steps {
     public JsonNode entity(NounModel noun, JsonNode state) {
         journal.requireComplete(noun.shape(), state);
         var translated = Translation.value(noun.shape(), state);
+        data.row(noun, translated);
         callerFiles.see(noun.shape(), translated);
         return translated;
+    }
+
+    public ReadData data() {
+        return data;
+    }
+
+    public ArgumentCheck arguments() {
+        return arguments;
     }
 
     /** The files of the node, as this run may use them. */
@@ -121,6 +134,10 @@ public final class Steps {
         var newest = host.model().noun(noun.name());
         if (newest == null) {
             throw block("it uses the noun " + noun.name() + ", which is gone");
+        }
+        var removed = data.removed(noun, newest);
+        if (removed.isPresent()) {
+            throw block("it uses " + noun.name() + "." + removed.get() + ", which is gone");
         }
         return newest;
     }
@@ -415,6 +432,7 @@ public final class Steps {
             String connector, String operation, JsonNode given, Class<?> reply, UnaryOperator<Outcome> check) {
         JsonNode request = given.has(Run.HINT) ? given.<ObjectNode>deepCopy().without(Run.HINT) : given;
         var target = connector + "." + operation;
+        arguments.see(reply);
         var before = journal.begin(StepKind.CALL, target, request);
         var replaced = replaced(target);
         if (before != null && before.outcome() != null) {

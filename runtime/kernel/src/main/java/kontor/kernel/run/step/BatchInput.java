@@ -71,6 +71,7 @@ public final class BatchInput {
             var data = member.get("data");
             payloads.add(verb == null ? data : Translation.value(verb.shape(), data));
         }
+        payloads.forEach(data -> steps.data().payload(own.type(), data));
         if (payloads.isEmpty()) {
             journal.finish(new End.Stopped(
                     Code.PERSON_FORGOTTEN, "the persons of all messages in this batch were erased, so it ends here"));

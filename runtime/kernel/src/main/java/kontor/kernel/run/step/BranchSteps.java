@@ -68,7 +68,7 @@ public final class BranchSteps {
         }
         var value = result.path(Branches.VALUE);
         var translated = form.hasChanged() ? BranchValues.translated(value, type, journal) : value;
-        return ResultChanges.read(value, translated, type, journal);
+        return ResultChanges.read(value, translated, type, steps);
     }
 
     /** The form of the results that the branches were started for, and that of the running code's class. */

@@ -14,6 +14,7 @@ import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.OwnCode.Ending;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.CallAttempts;
@@ -51,16 +52,22 @@ public final class OwnSteps {
         this.journal = steps.journal();
     }
 
-    /** Takes a step. Returns its result as a replay reads it, also the first time. */
+    /** Takes a step. {@code body} is the author's lambda. Returns its result as a replay reads it, also the first time. */
     @SuppressWarnings("NullAway") // A body may return null.
-    public <T> T take(OwnStep step, OwnCode.Work work, Class<T> type) {
+    public <T> T take(OwnStep step, Object body, OwnCode.Work work, Class<T> type) {
         requireName(step);
         requireTimeout(step);
         // The hash covers kind and name. The record's request holds notes, which a replay does not compare.
-        var before = journal.begin(step.kind(), step.name(), Json.object());
+        var before = journal.begin(
+                step.kind(),
+                step.name(),
+                Json.object(),
+                recorded -> steps.arguments().compare(recorded, body));
         var replaced = steps.replaced(step.name());
-        var outcome =
-                before != null && before.outcome() != null ? before.outcome() : attempt(step, work, before, replaced);
+        var outcome = before != null && before.outcome() != null
+                ? before.outcome()
+                : attempt(step, body, work, before, replaced);
+        steps.arguments().see(type);
         return switch (outcome) {
             case Done(var value) -> read(value, step, type);
             case Refused(var code, var reason, var _) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);
@@ -112,7 +119,7 @@ public final class OwnSteps {
         var translated = shape.translated(value);
         journal.requireComplete(() -> shape.lacking(translated));
         try {
-            return ResultChanges.read(value, translated, type, journal);
+            return ResultChanges.read(value, translated, type, steps);
         } catch (KontorException e) {
             throw end(new End.Threw(
                     Code.BODY_MISFIT, "the recorded result of " + step.title() + ": " + Excerpts.detail(e)));
@@ -120,24 +127,33 @@ public final class OwnSteps {
     }
 
     /** The notes and times of a step's record. */
-    private record Tried(String key, int failures, Instant began, int attempts) {
+    private record Tried(
+            String key,
+            int failures,
+            Instant began,
+            int attempts,
+            @Nullable String arguments) {
         JsonNode notes() {
             var notes = Json.object().put(KEY, key);
+            if (arguments != null) {
+                notes.put(StepArguments.MEMBER, arguments);
+            }
             return failures == 0 ? notes : notes.put(FAILURES, failures);
         }
 
         Tried failed() {
-            return new Tried(key, failures + 1, began, attempts);
+            return new Tried(key, failures + 1, began, attempts, arguments);
         }
     }
 
     private Outcome attempt(
-            OwnStep step, OwnCode.Work work, @Nullable StepRecord before, @Nullable StepRecord replaced) {
+            OwnStep step, Object body, OwnCode.Work work, @Nullable StepRecord before, @Nullable StepRecord replaced) {
         var tried = new Tried(
                 key(step, before == null ? replaced : before),
                 before == null ? 0 : before.request().path(FAILURES).asInt(),
                 before == null ? host.clock() : before.startedAt(),
-                CallAttempts.attempts(before));
+                CallAttempts.attempts(before),
+                steps.arguments().recorded(step.kind(), step.name(), body));
         journal.addOpen(tried.notes(), tried.began(), tried.attempts());
         journal.flush();
         var given = host.provisions();

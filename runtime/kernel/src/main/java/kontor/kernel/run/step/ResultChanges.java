@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
-import kontor.kernel.run.replay.RunJournal;
+import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,8 @@ final class ResultChanges {
      *
      * @param translated the result in the names of the class, and with its defaults
      */
-    static <T> @Nullable T read(JsonNode original, JsonNode translated, Class<T> type, RunJournal journal) {
+    static <T> @Nullable T read(JsonNode original, JsonNode translated, Class<T> type, Steps steps) {
+        var journal = steps.journal();
         T result;
         try {
             result = Json.as(translated, type);
@@ -45,6 +46,7 @@ final class ResultChanges {
             var changes = new ResultChanges(type, translated, Json.of(result));
             return changes.converted().or(() -> changes.renamed(original)).orElse(null);
         });
+        steps.data().result(() -> new ResultShape(type).shape(), translated, result);
         return result;
     }
 

@@ -28,6 +28,10 @@ public final class ResultShape {
         }
     }
 
+    Shape shape() {
+        return shape;
+    }
+
     /** Returns a result as it is recorded: without its {@code @Secret} components. */
     public JsonNode withoutSecrets(JsonNode value) {
         return shape instanceof Shape.Struct struct ? Shapes.withoutSecrets(struct.type(), value) : value;

@@ -1,0 +1,166 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.ClassModel;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.model.DataUse;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleAnalysis;
+import kontor.kernel.model.Shape;
+import org.jspecify.annotations.Nullable;
+
+/** Analyses each rule when it is first asked about. Thread-safe. */
+final class DataScan implements RuleAnalysis {
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_]+");
+
+    private final Model model;
+    private final RuleFacts facts;
+    private final Wires wires;
+    private final ClassIndex classes;
+    private final UseIndex uses;
+    private final Set<String> own = new TreeSet<>();
+    private final Function<String, byte @Nullable []> resources;
+    private final Map<String, DataUse> data = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, List<String>>> bodies = new ConcurrentHashMap<>();
+    private @Nullable OwnCalls calls;
+
+    DataScan(
+            Model model,
+            RuleFacts facts,
+            Wires wires,
+            ClassIndex classes,
+            List<ClassModel> known,
+            Function<String, byte @Nullable []> resources) {
+        this.model = model;
+        this.facts = facts;
+        this.wires = wires;
+        this.classes = classes;
+        this.uses = new UseIndex(classes);
+        this.resources = resources;
+        known.forEach(type -> own.add(type.thisClass().asInternalName()));
+        model.verbs().forEach(verb -> addRecords(verb.shape()));
+    }
+
+    private void addRecords(Shape shape) {
+        if (DataUse.element(shape) instanceof Shape.Struct record && !record.isBuiltIn()) {
+            own.add(DataUse.nameOf(record.type()));
+            record.fields().forEach(field -> addRecords(field.shape()));
+        }
+    }
+
+    @Override
+    public DataUse dataOf(String rule) {
+        return data.computeIfAbsent(rule, this::readData);
+    }
+
+    @Override
+    public List<String> bodiesOf(String rule, String step) {
+        return bodies.computeIfAbsent(rule, this::readBodies).getOrDefault(step, List.of());
+    }
+
+    private synchronized Map<String, List<String>> readBodies(String rule) {
+        return NamedBodies.in(methods(rule), classes);
+    }
+
+    private List<Method> methods(String name) {
+        var rule = model.rule(name);
+        var lambda = rule == null ? null : facts.lambda(rule);
+        if (lambda == null || lambda.getClass().getNestHost() == BuiltIn.class) {
+            return List.of();
+        }
+        if (calls == null) {
+            calls = new OwnCalls(classes, uses, own);
+        }
+        var body = RuleCode.body(lambda);
+        return calls.from(
+                body != null
+                        ? List.of(body)
+                        : classes.methods(DataUse.nameOf(lambda.getClass()), "run").stream()
+                                .map(Method::key)
+                                .toList());
+    }
+
+    private synchronized DataUse readData(String name) {
+        var methods = methods(name);
+        if (methods.isEmpty()) {
+            return DataUse.NONE;
+        }
+        var flow = new RecordFlow(classes, this::recordOfWords);
+        var found = new DataUse(
+                new HashSet<>(),
+                new HashSet<>(),
+                new HashSet<>(),
+                flow.whole,
+                flow.mailed,
+                new HashSet<>(),
+                new HashSet<>(),
+                new TreeSet<>());
+        for (var method : methods) {
+            flow.read(method);
+            uses.of(method).forEach(use -> add(use, found));
+            new WaitScan(wires)
+                    .read(method.model())
+                    .forEach(wait -> found.awaited().add(wait.type()));
+        }
+        if (Objects.requireNonNull(model.rule(name)).answers()) {
+            flow.answers(methods.getFirst());
+        }
+        if (flow.templates.isEmpty()
+                || !flow.templates.stream().allMatch(template -> addWords(template, found.templateWords()))) {
+            found.whole().addAll(flow.mailed);
+        }
+        return found;
+    }
+
+    private void add(Use use, DataUse found) {
+        switch (use) {
+            case Use.Lambda lambda -> add(lambda.call(), found);
+            case Use.Read(Use.Field(var owner, var field, var descriptor), var _, var _) -> {
+                (wires.noun(owner) == null ? found.read() : found.named()).add(recordOfWords(owner) + "." + field);
+                var type = descriptor.replaceAll("^L|;$", "");
+                if (wires.noun(type) != null) {
+                    found.stored().add(recordOfWords(type));
+                }
+            }
+            case Use.Call(var target, var _, var _) -> {
+                if (target.name().equals("<init>")) {
+                    found.made().add(target.owner());
+                } else if (target.owner().equals("kontor/sdk/Ref")
+                        && target.name().equals("get")) {
+                    model.nouns()
+                            .forEach(noun -> found.stored()
+                                    .add(DataUse.nameOf(noun.shape().type())));
+                }
+            }
+        }
+    }
+
+    private String recordOfWords(String type) {
+        var name = wires.noun(type);
+        var noun = name == null ? null : model.noun(name);
+        return noun == null ? type : DataUse.nameOf(noun.shape().type());
+    }
+
+    /** Returns false if the template may use other words too, because some of its text is not in the release. */
+    private boolean addWords(String template, Set<String> words) {
+        var text = Stream.of(".txt", ".html")
+                .map(ending -> resources.apply("templates/" + template + ending))
+                .filter(Objects::nonNull)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .collect(Collectors.joining(" "));
+        WORD.matcher(text).results().forEach(word -> words.add(word.group()));
+        // Zero bytes are those of UTF-16.
+        return !text.isEmpty() && !text.matches("(?s).*(\\x00|\\{%-?\\s*(include|extends|import|embed|from)\\b).*");
+    }
+}

@@ -1,0 +1,101 @@
+package kontor.kernel.lint;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Finds all of a business's own methods that a rule may execute. Unlike {@link CallWalk}, whose warnings must be rare, it errs on the
+ * side of too many: a virtual call reaches every implementation, also those of objects that were read from JSON.
+ */
+final class OwnCalls {
+    private final ClassIndex classes;
+    private final UseIndex uses;
+    private final Map<String, List<String>> subtypes = new HashMap<>();
+
+    /** The lambdas that initialisers leave in collections, constants and objects. */
+    private final List<Use.Lambda> prepared = new ArrayList<>();
+
+    OwnCalls(ClassIndex classes, UseIndex uses, Collection<String> own) {
+        this.classes = classes;
+        this.uses = uses;
+        for (var type : own) {
+            classes.supertypes(type).stream()
+                    .filter(parent -> !parent.startsWith("java/lang/"))
+                    .forEach(parent -> subtypes.computeIfAbsent(parent, _ -> new ArrayList<>())
+                            .add(type));
+            for (var initialiser : uses.initialisers(type)) {
+                for (var use : uses.of(initialiser)) {
+                    if (use instanceof Use.Lambda lambda
+                            && (lambda.holder() == null || !lambda.holder().holdsRule())) {
+                        prepared.add(lambda);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns the methods in the order in which the code mentions them. */
+    List<Method> from(List<MethodKey> roots) {
+        var seen = new HashSet<MethodKey>();
+        var found = new ArrayList<Method>();
+        var waiting = new ArrayDeque<>(roots);
+        while (!waiting.isEmpty()) {
+            var method = classes.ownMethod(waiting.removeFirst());
+            if (method != null && seen.add(method.key())) {
+                found.add(method);
+                uses.of(method).stream()
+                        .flatMap(this::targets)
+                        .toList()
+                        .reversed()
+                        .forEach(waiting::addFirst);
+            }
+        }
+        return found;
+    }
+
+    private Stream<MethodKey> targets(Use use) {
+        return switch (use) {
+            case Use.Lambda lambda -> implementations(lambda.call());
+            case Use.Read read -> uses.heldBy(read.field()).stream().flatMap(this::targets);
+            case Use.Call call ->
+                Stream.concat(
+                        implementations(call),
+                        prepared.stream()
+                                .filter(lambda ->
+                                        lambda.type().equals(call.target().owner()))
+                                .flatMap(this::targets));
+        };
+    }
+
+    private Stream<MethodKey> implementations(Use.Call call) {
+        var target = call.target();
+        if (target.name().equals("<init>") && isCalledBack(target.owner())) {
+            return classes.methods(target.owner(), null).stream().map(Method::key);
+        }
+        var others = call.isVirtual() ? subtypes.getOrDefault(target.owner(), List.of()) : List.<String>of();
+        var direct = Stream.concat(Stream.of(target.owner()), others.stream())
+                .map(type -> new MethodKey(type, target.name(), target.descriptor()));
+        // The JDK calls these when it sorts.
+        return target.name().matches("sort|sorted|naturalOrder|reverseOrder")
+                ? Stream.concat(
+                        direct,
+                        subtypes.keySet().stream()
+                                .flatMap(type -> Stream.of("compareTo", "compare")
+                                        .flatMap(name -> classes.methods(type, name).stream()))
+                                .map(Method::key))
+                : direct;
+    }
+
+    private boolean isCalledBack(String type) {
+        return classes.isOwn(type)
+                && classes.supertypes(type).stream()
+                        .anyMatch(parent -> !classes.isOwn(parent)
+                                && !parent.matches("java/(lang/(Object|Record|Enum|Comparable)|io/Serializable)"));
+    }
+}

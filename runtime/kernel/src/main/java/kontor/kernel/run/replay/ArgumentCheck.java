@@ -1,0 +1,61 @@
+package kontor.kernel.run.replay;
+
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.run.StepArguments;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the {@link StepArguments} of an attempt's new steps, and compares those of recorded steps while code is on trial. */
+@ApiStatus.Internal
+public final class ArgumentCheck {
+    /** The most objects that a new step visits. One that captures more is recorded without arguments. */
+    private static final int STEP_BUDGET = 1_000;
+
+    private final Model code;
+    private final RuleModel rule;
+    private final RunJournal journal;
+
+    /** The objects that a trial may still visit. Each of thousands of steps may capture a list of thousands. */
+    private int trialBudget = 20_000_000;
+
+    private boolean hasSeenSecret;
+
+    ArgumentCheck(Model code, RuleModel rule, RunJournal journal) {
+        this.code = code;
+        this.rule = rule;
+        this.journal = journal;
+    }
+
+    /** Notes the class of an answer. Once the rule may have a secret in a variable, no digest is recorded. */
+    public void see(Class<?> answer) {
+        hasSeenSecret |= CapturedClass.of(answer).hasSecret();
+    }
+
+    /** Returns the text to record with a new step, or null for none. */
+    public @Nullable String recorded(StepKind kind, String name, Object body) {
+        var values = new CapturedValues(STEP_BUDGET, journal.drawn());
+        var arguments = of(kind, name, values.of(body));
+        return hasSeenSecret || values.budget() < 0 ? null : arguments.text();
+    }
+
+    /** Rejects code on trial whose body for a recorded step has other arguments. */
+    public void compare(StepRecord step, Object body) {
+        journal.requireArguments(step, () -> {
+            var values = new CapturedValues(trialBudget, journal.drawn());
+            var arguments = of(StepKind.of(step), step.target(), values.of(body));
+            trialBudget = values.budget();
+            return arguments;
+        });
+    }
+
+    // The name of an SQL step begins with its data source.
+    private StepArguments of(StepKind kind, String name, List<Map<String, String>> values) {
+        var written = kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
+        return new StepArguments(journal.drawn(), code.analysis().bodiesOf(rule.name(), written), values);
+    }
+}

@@ -1,0 +1,95 @@
+package kontor.kernel.run.replay;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
+import kontor.sdk.Secret;
+
+/** How the objects of a class are compared when the body of a step captures them. */
+record CapturedClass(Kind kind, List<Field> fields, boolean hasSecret) {
+    private static final Pattern TOOLS = Pattern.compile(
+            "(kontor\\.(sdk|kernel)|org\\.slf4j|ch\\.qos|org\\.apache\\.logging|java\\.util\\.concurrent)\\..*");
+
+    private static final ClassValue<CapturedClass> KNOWN = new ClassValue<>() {
+        @Override
+        protected CapturedClass computeValue(Class<?> type) {
+            return new CapturedClass(
+                    kindOf(type),
+                    fieldsOf(type).filter(field -> !isSecret(field)).toList(),
+                    hasSecret(type, new HashSet<>()));
+        }
+    };
+
+    enum Kind {
+        /** Its fields are further captured values. */
+        FUNCTION,
+        /** A record, or another class with {@code equals}. */
+        DATA,
+        /** It may be data, or the first of many objects that make up a client. */
+        OBJECT,
+        /** A value that its text describes. */
+        PRINTED,
+        /** The business, a resource, or a tool. */
+        IGNORED
+    }
+
+    static CapturedClass of(Class<?> type) {
+        return KNOWN.get(type);
+    }
+
+    private static Kind kindOf(Class<?> type) {
+        if (Business.class.isAssignableFrom(type)
+                || AutoCloseable.class.isAssignableFrom(type)
+                || fieldsOf(type).anyMatch(field -> Rule.class.isAssignableFrom(field.getType()))) {
+            return Kind.IGNORED;
+        }
+        if (type.isHidden() || type.isAnonymousClass()) {
+            return Kind.FUNCTION;
+        }
+        if (!type.isRecord() && TOOLS.matcher(type.getName()).matches()) {
+            return Kind.IGNORED;
+        }
+        if (type.getModule().isNamed()) {
+            return overrides(type, "equals") && overrides(type, "toString") ? Kind.PRINTED : Kind.IGNORED;
+        }
+        return overrides(type, "equals") ? Kind.DATA : Kind.OBJECT;
+    }
+
+    private static boolean overrides(Class<?> type, String name) {
+        return Stream.of(type.getMethods())
+                .anyMatch(method -> method.getName().equals(name) && method.getDeclaringClass() != Object.class);
+    }
+
+    private static Stream<Field> fieldsOf(Class<?> type) {
+        return Stream.<Class<?>>iterate(
+                        type, one -> one != null && !one.getModule().isNamed(), Class::getSuperclass)
+                .flatMap(one -> Stream.of(one.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers())
+                        && !Modifier.isTransient(field.getModifiers())
+                        && field.trySetAccessible());
+    }
+
+    private static boolean isSecret(Field field) {
+        return field.isAnnotationPresent(Secret.class);
+    }
+
+    private static boolean hasSecret(Type type, Set<Type> seen) {
+        return seen.add(type)
+                && switch (type) {
+                    case Class<?> array when array.isArray() -> hasSecret(array.componentType(), seen);
+                    case Class<?> plain ->
+                        fieldsOf(plain).anyMatch(field -> isSecret(field) || hasSecret(field.getGenericType(), seen));
+                    case ParameterizedType generic ->
+                        Stream.of(generic.getActualTypeArguments()).anyMatch(one -> hasSecret(one, seen));
+                    default -> false;
+                };
+    }
+}

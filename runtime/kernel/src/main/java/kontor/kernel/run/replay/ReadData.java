@@ -1,0 +1,115 @@
+package kontor.kernel.run.replay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import kontor.kernel.model.DataUse;
+import kontor.kernel.model.InventedValues;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.VerbModel;
+import kontor.kernel.run.RunHost.End;
+import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the code of an attempt from reading {@link InventedValues}. Code on trial is rejected, so that the run stays with its release.
+ * Code that the run follows has no such way out, so the run is blocked. All data is in the names of the running code.
+ */
+@ApiStatus.Internal
+public final class ReadData {
+    private static final String ADVICE =
+            ": give it a @Default, or compute it with Migration.fill; if it was renamed, say @Was";
+
+    private final Model code;
+    private final RuleModel rule;
+    private final RunJournal journal;
+    private final boolean isOldRelease;
+
+    ReadData(Model code, RuleModel rule, RunJournal journal, boolean isOldRelease) {
+        this.code = code;
+        this.rule = rule;
+        this.journal = journal;
+        this.isOldRelease = isOldRelease;
+    }
+
+    private DataUse use() {
+        return code.analysis().dataOf(rule.name());
+    }
+
+    /** Checks the message that began the run, or one of its batch. */
+    public void payload(String type, JsonNode data) {
+        if (journal.triesOtherCode() && code.verb(type) instanceof VerbModel verb) {
+            refuse("its message", findings(verb.shape(), data));
+        }
+    }
+
+    /** Checks a row. One that lacks a component of old code is as that code has always read it, or else {@link #removed} says so. */
+    void row(NounModel noun, JsonNode state) {
+        if (journal.triesOtherCode()) {
+            refuse(answer(), findings(noun.shape(), state));
+        } else if (isOldRelease || journal.isOnTrial()) {
+            refuse(answer(), findings(noun.shape(), state).filter(found -> found.kind() != InventedValues.Kind.ABSENT));
+        }
+    }
+
+    /** Checks an awaited message or a reply, which any release may have written. */
+    public void received(Shape shape, JsonNode data) {
+        refuse(
+                answer(),
+                findings(shape, data)
+                        .filter(found ->
+                                found.kind() != InventedValues.Kind.NULL || isOldRelease || journal.triesOtherCode()));
+    }
+
+    /** Checks the result of a step or a branch. Its class may leave components out of its JSON, so it is compared with that of the value as read. */
+    public void result(Supplier<Shape> ofClass, JsonNode data, @Nullable Object read) {
+        if (journal.triesOtherCode()) {
+            var shape = ofClass.get();
+            var omitted = findings(shape, Json.of(read)).toList();
+            refuse(
+                    answer(),
+                    findings(shape, data)
+                            .filter(found -> found.kind() == InventedValues.Kind.ABSENT && !omitted.contains(found)));
+        }
+    }
+
+    /** Returns the path of a component of a noun that the code uses, and that the newest release lacks. */
+    Optional<String> removed(NounModel own, NounModel newest) {
+        return isOldRelease
+                ? use().inRows(own).stream()
+                        .map(DataUse.Component::path)
+                        .filter(path -> DataUse.fieldAt(newest.shape(), path) == null)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private String answer() {
+        return "the answer to step " + (journal.next() - 1);
+    }
+
+    private Stream<InventedValues.Finding> findings(Shape shape, JsonNode data) {
+        // An operator may declare null to be right where the author has allowed it. Nobody has allowed a 0.
+        return InventedValues.in(shape, data, use().in(shape))
+                .filter(found -> found.kind() != InventedValues.Kind.ABSENT
+                        || found.component().field().required()
+                        || !journal.isAmongForced());
+    }
+
+    private void refuse(String place, Stream<InventedValues.Finding> findings) {
+        findings.findFirst().ifPresent(found -> {
+            var reason = place + " " + found.text()
+                    + (isOldRelease || found.kind() == InventedValues.Kind.ALTERED ? "" : ADVICE);
+            journal.differs(reason);
+            journal.finish(new End.Blocked(
+                    Code.RELEASE_OUTDATED,
+                    "the run continues in release " + code.release() + ", and " + reason
+                            + ". Move it with retry --newest to a release that can read the data, or cancel it"));
+        });
+    }
+}
