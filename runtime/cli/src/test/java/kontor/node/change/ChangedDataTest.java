@@ -170,21 +170,26 @@ class ChangedDataTest extends OnStage {
     }
 
     @Test
-    void keptCodeLeavesNewFieldsAloneAndReadsThoseThatAreGoneAsTheirDefault() throws Exception {
+    void keptCodeWaitsForAFieldThatIsGoneAndLeavesNewFieldsAlone() throws Exception {
         begin(Choir.then("""
                 var put = db.upsert($.Singer, new Singer(singer.id(), "put", Singer.Voice.GUEST, 9));
                 db.create($.Singer, new Singer("new", "new", put.voice(), 9));
-                mail(put.fee() + " " + db.countBy($.Singer.voice, where($.Singer.fee.is(7), $.Singer.voice.is(put.voice()))));
+                mail(put.fee() + " " + db.countBy($.Singer.voice, where($.Singer.fee.is(9), $.Singer.voice.is(put.voice()))));
                 """).edit("int fee", "@Default(\"7\") int fee"));
-        stage.deploy(Choir.then("")
+        var without = Choir.then("")
                 .edit("Hello", "Hi")
                 .edit("int fee", "@Default(\"de\") String language")
-                .edit("GUEST", "@Was(\"GUEST\") VISITOR"));
+                .edit("GUEST", "@Was(\"GUEST\") VISITOR");
+        stage.deploy(without);
         operator.write("PATCH", "/db/Singer/ada", "{'language':'fr'}");
+        operator.wake(run);
+        assertThat(operator.awaitState(run, "blocked").get("error").toString()).contains("KON-5110", "Singer.fee");
 
-        operator.finish(run);
-        awaitMails("Hello", "7 {guest=2}");
-        assertThat(ada()).isEqualTo(json("{'id':'ada','nick':'put','voice':'visitor','language':'fr'}"));
+        stage.deploy(without.edit("String language", "String language, int fee"));
+
+        operator.awaitState(run, "completed");
+        awaitMails("Hello", "9 {guest=2}");
+        assertThat(ada()).isEqualTo(json("{'id':'ada','nick':'put','voice':'visitor','language':'fr','fee':9}"));
         assertThat(operator.count("Singer", "{'language':'de'}")).isOne();
     }
 
@@ -214,6 +219,7 @@ class ChangedDataTest extends OnStage {
         var nullable = first.edit("int fee", "int fee, @Nullable String town")
                 .edit("/* then */", "mail(\"In \" + read.town()); sleep(days(1));");
         stage.deploy(nullable);
+        operator.write("POST", "/runs/" + run + "/retry?newest=true", "");
         operator.wake(run);
         operator.awaitState(run, "sleeping");
         stage.deploy(nullable.edit("@Nullable String", "@Default(\"Ulm\") String"));
