@@ -162,5 +162,6 @@ export function Cause({ cause }) {
     cause.event ? h("a", { href: link.event(cause.event) }, cause.type || cause.event) : cause.type,
     cause.run ? [" → ", h("a", { href: link.run(cause.run) }, cause.rule || cause.run), cause.step === null || cause.step === undefined ? null : ` step ${cause.step}`] : null,
     cause.by ? ` by ${cause.by}` : null,
+    cause.decidedBy ? `, decided by ${cause.decidedBy}` : null,
   );
 }

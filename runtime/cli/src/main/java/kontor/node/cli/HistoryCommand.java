@@ -49,6 +49,7 @@ final class HistoryCommand extends ListingCommand {
         var by = cause.path("by").isTextual() ? " by " + Text.of(cause, "by") : "";
         var rule = cause.path("rule").isTextual() ? " > " + Text.of(cause, "rule") : "";
         var step = cause.path("step").isNumber() && !rule.isEmpty() ? ", step " + Text.of(cause, "step") : "";
-        return Text.of(cause, "type") + by + rule + step;
+        var decider = cause.path("decidedBy").isTextual() ? ", decided by " + Text.of(cause, "decidedBy") : "";
+        return Text.of(cause, "type") + by + rule + step + decider;
     }
 }

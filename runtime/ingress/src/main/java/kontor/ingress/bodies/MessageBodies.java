@@ -116,6 +116,10 @@ public final class MessageBodies {
             @Nullable String rule,
             @Nullable Integer step,
             @Nullable String by,
+
+            @Schema("The caller who answered the last task on the way here") @Omitted @Nullable
+            String decidedBy,
+
             @Nullable String trace) {
         /** Returns null for a cause that has nothing but a trace. */
         public static @Nullable CauseView of(@Nullable Cause cause) {
@@ -125,7 +129,15 @@ public final class MessageBodies {
             var type = HttpWrite.TYPE.equals(cause.type()) ? HTTP : cause.type();
             var trace = TraceContext.parse(cause.traceparent());
             var traceId = trace == null ? null : trace.id();
-            return new CauseView(cause.event(), type, cause.run(), cause.rule(), cause.step(), cause.by(), traceId);
+            return new CauseView(
+                    cause.event(),
+                    type,
+                    cause.run(),
+                    cause.rule(),
+                    cause.step(),
+                    cause.by(),
+                    cause.decidedBy(),
+                    traceId);
         }
     }
 }

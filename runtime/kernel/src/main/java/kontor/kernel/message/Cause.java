@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param persons the {@linkplain kontor.kernel.personal.Persons persons} whose values the run has copied into the
  *     message or change
  * @param transaction the transaction that a change was part of, if there was one
+ * @param decidedBy the caller who answered the last task on the way to it. It grants nothing
  */
 public record Cause(
         @Nullable String event,
@@ -31,13 +32,29 @@ public record Cause(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String traceparent,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tracestate,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> persons,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TransactionLink transaction) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TransactionLink transaction,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String decidedBy) {
     /** A cause of which nothing is known. */
     public static final Cause UNKNOWN = ofCaller(null);
 
     public Cause {
         // The JSON omits an empty list.
         persons = persons == null ? List.of() : persons;
+    }
+
+    /** A cause of something that follows no decision. */
+    public Cause(
+            @Nullable String event,
+            @Nullable String type,
+            @Nullable String run,
+            @Nullable String rule,
+            @Nullable Integer step,
+            @Nullable String by,
+            @Nullable String traceparent,
+            @Nullable String tracestate,
+            List<String> persons,
+            @Nullable TransactionLink transaction) {
+        this(event, type, run, rule, step, by, traceparent, tracestate, persons, transaction, null);
     }
 
     /** A cause of something outside a transaction. */
@@ -107,27 +124,37 @@ public record Cause(
 
     /** Returns a copy with another {@code traceparent} and no {@code tracestate}. */
     public Cause within(@Nullable String other) {
-        return new Cause(event, type, run, rule, step, by, other, null, persons, transaction);
+        return new Cause(event, type, run, rule, step, by, other, null, persons, transaction, decidedBy);
     }
 
     /** Returns a copy with the {@code traceparent} and {@code tracestate} of a trace context. */
     public Cause at(TraceContext place) {
-        return new Cause(event, type, run, rule, step, by, place.traceparent(), place.state(), persons, transaction);
+        return new Cause(
+                event, type, run, rule, step, by, place.traceparent(), place.state(), persons, transaction, decidedBy);
     }
 
     /** Returns a copy that names another caller. */
     public Cause madeBy(String other) {
-        return new Cause(event, type, run, rule, step, other, traceparent, tracestate, persons, transaction);
+        return new Cause(event, type, run, rule, step, other, traceparent, tracestate, persons, transaction, decidedBy);
+    }
+
+    /** Returns a copy that names the caller who answered a task; this cause for null. */
+    @ApiStatus.Internal
+    public Cause afterDecisionOf(@Nullable String decider) {
+        return decider == null
+                ? this
+                : new Cause(event, type, run, rule, step, by, traceparent, tracestate, persons, transaction, decider);
     }
 
     /** Returns a copy for a message or change that contains values of these persons. */
     public Cause about(Collection<String> others) {
-        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, List.copyOf(others), transaction);
+        return new Cause(
+                event, type, run, rule, step, by, traceparent, tracestate, List.copyOf(others), transaction, decidedBy);
     }
 
     /** Returns a copy for a change in a transaction, or with null for anything else. */
     @ApiStatus.Internal
     public Cause partOf(@Nullable TransactionLink link) {
-        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, persons, link);
+        return new Cause(event, type, run, rule, step, by, traceparent, tracestate, persons, link, decidedBy);
     }
 }

@@ -46,7 +46,9 @@ final class PackedBodies {
         if (message.cause() != null) {
             PackedCause.write(message.cause(), message.id(), out);
         }
-        return stored(out.number(message.depth()).text(json(message.replyTo(), Message.ReplyTo.class)));
+        out.number(message.depth()).text(json(message.replyTo(), Message.ReplyTo.class));
+        PackedCause.writeDecider(message.cause(), out);
+        return stored(out);
     }
 
     static Message message(ResultSet row, int column) throws SQLException {
@@ -56,7 +58,7 @@ final class PackedBodies {
         }
         var in = opened(stored);
         var id = in.text();
-        return new Message(
+        var message = new Message(
                 id,
                 in.text(),
                 in.text(),
@@ -68,6 +70,7 @@ final class PackedBodies {
                 in.flag() ? PackedCause.read(in, id) : null,
                 in.integer(),
                 optional(in, Message.ReplyTo.class));
+        return message.cause() == null ? message : message.causedBy(PackedCause.withDecider(message.cause(), in));
     }
 
     byte[] of(RunRecord run) {

@@ -21,17 +21,31 @@ public final class PackedCause {
         var next = cause.transaction() == null ? null : cause.transaction().next();
         if (next != null) {
             out.text(next.noun()).text(next.id()).number(next.version());
+        } else if (cause.decidedBy() != null) {
+            out.text("").text("").number(0);
         }
+        writeDecider(cause, out);
         return out.bytes();
     }
 
-    /** Reads the result of {@link #of}. The link of a transaction comes last, where earlier releases ignore it. */
+    /** Reads the result of {@link #of}. The link of a transaction, which may be blank, and the decider are optional. */
     public static Cause read(byte[] packed, String known) {
         var in = new Unpacker(packed);
         var cause = read(in, known);
-        return in.hasMore()
-                ? cause.partOf(new TransactionLink(new EntityVersion(in.text(), in.text(), in.number()), Map.of()))
-                : cause;
+        var next = in.hasMore() ? new EntityVersion(in.text(), in.text(), in.number()) : null;
+        return withDecider(
+                next == null || next.noun().isEmpty() ? cause : cause.partOf(new TransactionLink(next, Map.of())), in);
+    }
+
+    /** Appends who decided. It must be the last part of a packed value, where earlier releases ignore it. */
+    public static void writeDecider(@Nullable Cause cause, Packer out) {
+        if (cause != null && cause.decidedBy() != null) {
+            out.text(cause.decidedBy());
+        }
+    }
+
+    public static Cause withDecider(Cause cause, Unpacker in) {
+        return in.hasMore() ? cause.afterDecisionOf(in.text()) : cause;
     }
 
     public static void write(Cause cause, String known, Packer out) {

@@ -117,8 +117,17 @@ final class PackingTest {
     }
 
     @Test
+    void theDeciderFollowsACauseWithOrWithoutALink() {
+        var decided = Cause.ofStep("r1", 2).afterDecisionOf("ada");
+        var linked = decided.partOf(new TransactionLink(new EntityVersion("N", "i", 3), Map.of()));
+
+        assertThat(PackedCause.read(PackedCause.of(decided, "r1"), "r1")).isEqualTo(decided);
+        assertThat(PackedCause.read(PackedCause.of(linked, "r1"), "r1")).isEqualTo(linked);
+    }
+
+    @Test
     void aNewComponentOfAPackedRecordNeedsANewForm() {
-        assertThat(Cause.class.getRecordComponents()).hasSize(10);
+        assertThat(Cause.class.getRecordComponents()).hasSize(11);
         assertThat(StepRecord.class.getRecordComponents()).hasSize(9);
     }
 

@@ -56,7 +56,8 @@ public interface LogContract extends StoreUnderTest {
 
     @Test
     default void aMessageIsReadAsItWasWritten() {
-        var cause = new Cause("m-0", "Thing.asked", "r-0", "Rule.of", 4, "somebody", StoreFixtures.PLACE);
+        var cause = new Cause("m-0", "Thing.asked", "r-0", "Rule.of", 4, "somebody", StoreFixtures.PLACE)
+                .afterDecisionOf("another");
         var reply = new Message.ReplyTo(7, "r-0", 4, List.of("Rule.of x"));
         var message = new Message(
                 "id ✓ '\"",
