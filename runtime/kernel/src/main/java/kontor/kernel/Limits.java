@@ -1,5 +1,7 @@
 package kontor.kernel;
 
+import java.time.Duration;
+
 /**
  * All size limits, in bytes of JSON in UTF-8. Each is checked before the effect, and is the same on all stores. The
  * limits nest: the largest thing that a run can produce fits in one write to the store and in one network frame.
@@ -48,8 +50,11 @@ public final class Limits {
     /** The number of rows that {@code list} returns. */
     public static final int ROWS = 10_000;
 
-    /** The length of a chain of sends in which each causes the next. */
+    /** The length of a chain of sends in which each causes the next without a pause. */
     public static final int CHAIN = 64;
+
+    /** The shortest delay or sleep after which a chain of sends is counted from the start. */
+    public static final Duration CHAIN_PAUSE = Duration.ofSeconds(1);
 
     /** The results of one {@code all} together. Each is written on its own, but their run reads them all. */
     public static final int BRANCH_RESULTS = 32 * 1024 * KIB;

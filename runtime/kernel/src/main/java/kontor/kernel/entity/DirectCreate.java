@@ -44,19 +44,16 @@ public final class DirectCreate {
                         .thenApply(_ -> EntityWrites.done(stored.after()))
                         .exceptionallyCompose(failure -> failure.getCause() instanceof KontorException refused
                                         && Code.WRITE_CONFLICT.is(refused.code())
-                                ? entity.apply(asRetry(request, stored))
+                                ? entity.apply(asRetry(request))
                                 : CompletableFuture.failedStage(failure));
         };
     }
 
-    private static EntityRequest asRetry(EntityRequest request, Stored stored) {
-        var create = new EntityCommand.Create(stored.event().change());
+    private static EntityRequest asRetry(EntityRequest request) {
         return new EntityRequest(
                 request.noun(),
                 request.id(),
-                request.command() instanceof EntityCommand.WithoutRules
-                        ? new EntityCommand.WithoutRules(create)
-                        : create,
+                request.command(),
                 request.key(),
                 false,
                 request.cause(),

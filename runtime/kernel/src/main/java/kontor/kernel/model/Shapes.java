@@ -2,7 +2,6 @@ package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -67,16 +66,7 @@ public final class Shapes {
 
     /** Returns the JSON of a record with its {@code @Secret} components set to null. */
     public static JsonNode withoutSecrets(Class<?> record, JsonNode value) {
-        return withoutSecrets(struct(record), value);
-    }
-
-    static JsonNode withoutSecrets(Shape.Struct shape, JsonNode value) {
-        if (!value.isObject() || shape.fields().stream().noneMatch(FieldShape::secret)) {
-            return value;
-        }
-        var copy = ((ObjectNode) value).deepCopy();
-        shape.fields().stream().filter(FieldShape::secret).forEach(field -> copy.putNull(field.name()));
-        return copy;
+        return SecretParts.without(record, value);
     }
 
     private static Shape.Struct struct(Class<?> record, Set<Class<?>> above) {

@@ -47,6 +47,6 @@ public record VerbModel(
 
     /** Returns the answer with its {@code @Secret} components set to null. */
     public JsonNode withoutSecrets(JsonNode answer) {
-        return reply == null ? answer : Shapes.withoutSecrets(reply, answer);
+        return reply == null ? answer : SecretParts.without(reply.type(), answer);
     }
 }

@@ -273,6 +273,7 @@ public final class KernelRun implements Run {
     @Override
     public <P, R> R ask(Command<P, R> command, P payload) {
         var reply = Values.done(messages.ask(command, payload));
+        steps.journal().lostSecrets().recorded(command.reply(), reply);
         var verb = steps.code().verb(command.name());
         return Values.of(
                 verb == null || verb.reply() == null ? reply : Translation.value(verb.reply(), reply), command.reply());

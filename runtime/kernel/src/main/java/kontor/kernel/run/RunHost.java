@@ -283,8 +283,8 @@ public interface RunHost {
     /**
      * A step on an entity.
      *
-     * @param blind whether it is a fact, or a create under an id that this run has generated itself. Nothing else can
-     *     know the entity then, so it can be written without being loaded
+     * @param blind whether it creates a fact, or an entity under an id that this run has generated itself. The id is
+     *     almost always free then, so the entity can be written without being loaded
      */
     record EntityRequest(
             NounModel noun,

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.sdk.Unless;
+import kontor.sdk.builtin.Task;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,6 +20,14 @@ import org.jetbrains.annotations.ApiStatus;
  * @param count how many the step has, at most 8
  */
 public record WaitKey(int step, int which, int count) {
+    /** The message that answers a task. */
+    @ApiStatus.Internal
+    public static final String DECISION = "Task.completed";
+
+    /** The member of a wait's outcome that names the caller who answered a task. */
+    @ApiStatus.Internal
+    public static final String DECIDED_BY = "by";
+
     /** The member of a step's request with the further messages that end it. */
     @ApiStatus.Internal
     public static final String UNLESS = "unless";
@@ -52,6 +61,16 @@ public record WaitKey(int step, int which, int count) {
         var found = Json.object()
                 .put("id", message.id())
                 .put("accepted", message.accepted().toString());
+        if (message.depth() > 0) {
+            found.put("depth", message.depth());
+        }
+        // A task expires in the name of the caller who started its run.
+        if (message.type().equals(DECISION)
+                && message.cause() != null
+                && message.cause().by() != null
+                && !message.data().path("outcome").asText().equals(Task.EXPIRED)) {
+            found.put(DECIDED_BY, message.cause().by());
+        }
         return (which == 0 ? found : found.put("which", which)).set("data", message.data());
     }
 

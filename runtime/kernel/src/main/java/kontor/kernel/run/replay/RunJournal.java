@@ -58,6 +58,7 @@ public final class RunJournal {
     private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
     private final StepMatch match;
+    private final LostSecrets lostSecrets;
     private final WindDown windDown;
     private final int forced;
     private final boolean hasOwnCode;
@@ -90,6 +91,7 @@ public final class RunJournal {
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
         this.host = host;
+        this.lostSecrets = new LostSecrets(ticket);
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps());
@@ -149,6 +151,10 @@ public final class RunJournal {
         return personal;
     }
 
+    public LostSecrets lostSecrets() {
+        return lostSecrets;
+    }
+
     /** The index of the next step. */
     public int next() {
         return next;
@@ -180,6 +186,7 @@ public final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
+        lostSecrets.advance();
         var before = replay(index, kind, target, request);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
@@ -308,6 +315,9 @@ public final class RunJournal {
             if (trial != null) {
                 trial.differs(match.difference(Doubts.without(before), kind, target, request), before, target, request);
             }
+            if (lostSecrets.haveDecided()) {
+                finish(lostSecrets.failure("the condition before step " + step));
+            }
             finish(new End.Stopped(
                     Code.REPLAY_DIFFERS.id(),
                     "the code behaves differently when it is replayed: step " + step + " was recorded as "
@@ -324,6 +334,11 @@ public final class RunJournal {
             if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
                 finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
             }
+            if (before == null
+                    ? lostSecrets.haveDecided() || lostSecrets.reach(kind)
+                    : kind.callsOutside() && lostSecrets.reach(kind)) {
+                finish(lostSecrets.failure("step " + step + " (" + (kind.isOwnCode() ? target : kind.word()) + ")"));
+            }
             host.precedent().begins(step, kind, target, request, hash);
         }
         if (before == null) {
@@ -339,7 +354,9 @@ public final class RunJournal {
 
     private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
         return match.isSameAction(before, kind, target)
-                && (isForced(before) || match.isSameRequest(Doubts.without(before), request));
+                && (isForced(before)
+                        || match.isSameRequest(Doubts.without(before), request)
+                        || ((trial == null || !hasOwnCode) && lostSecrets.reach(kind)));
     }
 
     /** Whether an operator has let a step count as done, whatever its values were. */
@@ -585,7 +602,7 @@ public final class RunJournal {
             requireAllReplayed(end);
             compensate();
         }
-        finish(end);
+        finish(lostSecrets.checked(end));
     }
 
     /** Ends the attempt. Never returns. */

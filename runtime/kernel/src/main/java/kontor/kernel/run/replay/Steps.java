@@ -37,6 +37,7 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Trial;
+import kontor.kernel.run.WaitKey;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
@@ -65,6 +66,8 @@ public final class Steps {
     private final CallAttempts calls;
     private final SeenMessages seen = new SeenMessages();
     private final Set<String> generatedIds = new HashSet<>();
+    private final ChainDepth chain;
+    private @Nullable String decidedBy;
     private Instant now;
     private final CallerFiles callerFiles;
     private @Nullable TraceContext trace;
@@ -78,6 +81,8 @@ public final class Steps {
         this.journal = new RunJournal(ticket, levels, host, code, trial);
         this.calls = new CallAttempts(ticket, host, journal);
         this.now = levels.startedAt();
+        this.chain = new ChainDepth(ticket.message().depth());
+        this.decidedBy = message().cause() instanceof Cause cause ? cause.decidedBy() : null;
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
         seen.take(message().id(), message().type(), message().accepted());
@@ -190,7 +195,11 @@ public final class Steps {
     public Cause cause(int step) {
         var run = ticket.run().id();
         var place = trace().at(TraceContext.spanOfStep(run, step));
-        return Cause.ofStep(message(), run, rule.name(), step).at(place);
+        return Cause.ofStep(message(), run, rule.name(), step).at(place).afterDecisionOf(decidedBy);
+    }
+
+    public ChainDepth chain() {
+        return chain;
     }
 
     /** Whether this is certainly the first attempt at any unrecorded step. */
@@ -313,7 +322,11 @@ public final class Steps {
 
     /** A wait for messages; the suspension is made from the step's index. */
     public JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        return suspend(StepKind.NEXT, type, request, suspension);
+        var found = suspend(StepKind.NEXT, type, request, suspension);
+        if (type.equals(WaitKey.DECISION)) {
+            decidedBy = found.path(WaitKey.DECIDED_BY).textValue();
+        }
+        return found;
     }
 
     public void each(NounModel noun, Filter filter, RowBody body) {
@@ -342,6 +355,9 @@ public final class Steps {
             var ended = before.endedAt() == null
                     ? now
                     : host.precedent().continued(runId(), before.index(), before.endedAt());
+            if (before.outcome() instanceof Done(var result)) {
+                chain.waited(kind, request, result, now, ended);
+            }
             now = ended.isBefore(now) ? now : ended;
             return Values.done(before.outcome());
         }
@@ -418,6 +434,9 @@ public final class Steps {
         var before = journal.begin(StepKind.CALL, target, request);
         var replaced = replaced(target);
         if (before != null && before.outcome() != null) {
+            if (before.outcome() instanceof Done(var value)) {
+                journal.lostSecrets().recorded(reply, value);
+            }
             return before.outcome();
         }
         var attempts = CallAttempts.attempts(before);
@@ -468,9 +487,7 @@ public final class Steps {
     }
 
     private static Outcome shown(Outcome outcome, Class<?> reply) {
-        return outcome instanceof Done(var value) && reply.isRecord()
-                ? new Done(Shapes.withoutSecrets(reply, value))
-                : outcome;
+        return outcome instanceof Done(var value) ? new Done(Shapes.withoutSecrets(reply, value)) : outcome;
     }
 
     // --- the end

@@ -68,6 +68,7 @@ public final class BranchSteps {
         }
         var value = result.path(Branches.VALUE);
         var translated = form.hasChanged() ? BranchValues.translated(value, type, journal) : value;
+        journal.lostSecrets().recorded(type, translated);
         return ResultChanges.read(value, translated, type, journal);
     }
 
@@ -133,7 +134,7 @@ public final class BranchSteps {
             request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));
         }
         var items = request.putArray(BranchPlan.ITEMS);
-        IntStream.range(0, call.items().size()).forEach(item -> items.add(item(call, item)));
+        IntStream.range(0, call.items().size()).forEach(item -> items.add(item(call, item, before)));
         long bytes = Sizes.of(request);
         if (bytes > Limits.VALUE) {
             throw invalid(Limits.exceeded("the list of " + call.title(), bytes, Limits.VALUE)
@@ -142,8 +143,10 @@ public final class BranchSteps {
         return request;
     }
 
-    private static JsonNode item(BranchCall<?, ?> call, int item) {
-        return BranchValues.item(call.items().get(item), "item " + item + " of " + call.title());
+    private static JsonNode item(BranchCall<?, ?> call, int item, @Nullable StepRecord before) {
+        var recorded =
+                before == null ? null : before.request().path(BranchPlan.ITEMS).get(item);
+        return BranchValues.item(call.items().get(item), recorded, "item " + item + " of " + call.title());
     }
 
     private static KontorException invalid(String detail) {
@@ -174,6 +177,6 @@ public final class BranchSteps {
     // Only its own item, so that a branch does not pay for the length of the list.
     private boolean hasItem(BranchCall<?, ?> call, StepRecord step, int item) {
         return journal.isForced(step)
-                || Equivalence.test(step.request().path(BranchPlan.ITEMS).path(item), item(call, item));
+                || Equivalence.test(step.request().path(BranchPlan.ITEMS).path(item), item(call, item, step));
     }
 }

@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.run.replay.Excerpts;
 import kontor.kernel.run.replay.RunJournal;
 import kontor.sdk.KontorException;
@@ -19,10 +21,17 @@ import org.jspecify.annotations.Nullable;
 final class BranchValues {
     private BranchValues() {}
 
-    static JsonNode item(@Nullable Object item, String title) {
+    static JsonNode item(@Nullable Object item, @Nullable JsonNode recorded, String title) {
         try {
             var json = Json.of(item);
-            return item instanceof Record ? new ResultShape(item.getClass()).withoutSecrets(json) : json;
+            if (item == null || !SecretParts.occurIn(item.getClass())) {
+                return json;
+            }
+            var kept = SecretParts.without(item.getClass(), json);
+            // Earlier versions have recorded the secrets of nested records.
+            return recorded != null && Equivalence.test(SecretParts.without(item.getClass(), recorded), kept)
+                    ? recorded
+                    : kept;
         } catch (RuntimeException | StackOverflowError e) {
             throw new KontorException(
                     Code.INVALID_BRANCHES,

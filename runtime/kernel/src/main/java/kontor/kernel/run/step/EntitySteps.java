@@ -197,7 +197,8 @@ public final class EntitySteps {
         if (forgotten != null) {
             return new EntityAnswer.Refused(forgotten.code(), forgotten.detail(), List.of());
         }
-        var blind = noun.fact() || (command instanceof EntityCommand.Create && steps.hasGenerated(id));
+        var bare = command instanceof EntityCommand.WithoutRules(var inner) ? inner : command;
+        var blind = bare instanceof EntityCommand.Create && (noun.fact() || steps.hasGenerated(id));
         var request = request(noun, id, command, new StepKey(ticket.run().id(), step, hash), blind);
         var answer = host.entity(request);
         for (int tries = 1; answer instanceof EntityAnswer.Contended; tries++) {
@@ -216,7 +217,7 @@ public final class EntitySteps {
                 key,
                 steps.first(),
                 steps.personal().ofWrite(steps.cause(key.step()), noun, command),
-                ticket.message().depth() + 1,
+                steps.chain().sends() + 1,
                 ticket.run().startedAt(),
                 blind);
         if (steps.isOldRelease()) {

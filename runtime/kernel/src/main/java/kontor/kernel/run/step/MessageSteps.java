@@ -2,6 +2,7 @@ package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,9 @@ public final class MessageSteps {
         var data = checked(verb, payload);
         var request = at == null ? data : Json.object().put("at", at.toString()).<ObjectNode>set("data", data);
         return steps.send(StepKind.SEND, verb.name(), request, step -> {
-                    var message = message(verb, data, step, null);
+                    int depth =
+                            at == null ? steps.chain().sends() : steps.chain().sends(Duration.between(steps.now(), at));
+                    var message = message(verb, data, step, depth, null);
                     steps.outgoing(new Outgoing(message, isLocal(verb, data), at));
                     return Json.of(message.id());
                 })
@@ -80,7 +83,10 @@ public final class MessageSteps {
             var replyTo = origin.replyTo();
             var chain = new ArrayList<>(replyTo == null ? List.<String>of() : replyTo.chain());
             chain.add(rule.name() + "|" + origin.subject());
-            var message = message(command, data, step, new ReplyTo(ticket.run().shard(), steps.runId(), step, chain));
+            // Runs that wait for each other's answers pile up, however long each has paused.
+            int depth = Math.max(steps.chain().sends(), chain.size() - 1);
+            var message =
+                    message(command, data, step, depth, new ReplyTo(ticket.run().shard(), steps.runId(), step, chain));
             if (chain.contains(answering.name() + "|" + message.subject())) {
                 throw new KontorException(
                         Code.WAITS_FOR_ITSELF,
@@ -114,18 +120,17 @@ public final class MessageSteps {
         return model == null || model.subjectOf(data) == null;
     }
 
-    private Message message(Verb<?> verb, JsonNode given, int step, @Nullable ReplyTo replyTo) {
+    private Message message(Verb<?> verb, JsonNode given, int step, int sends, @Nullable ReplyTo replyTo) {
         var model = steps.code().verb(verb.name());
         if (model == null) {
             throw new KontorException(Code.UNKNOWN_TYPE, "no loaded vocabulary declares " + verb.name());
         }
-        int depth =
-                WebhookWords.isChained(verb.payload()) ? 0 : ticket.message().depth();
+        int depth = WebhookWords.isChained(verb.payload()) ? 0 : sends;
         if (depth >= Limits.CHAIN) {
             throw new KontorException(
                     Code.CHAIN_TOO_DEEP,
                     Limits.CHAIN + " sends led to one another; " + rule.name() + " sends " + verb.name()
-                            + " once more: look for rules that cause each other");
+                            + " once more: look for rules that cause each other. Recurring work must wait at least a second between its messages");
         }
         var fit = Fit.typed(given, model.shape(), "");
         if (!fit.fits()) {

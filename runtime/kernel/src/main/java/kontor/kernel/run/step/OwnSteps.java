@@ -61,6 +61,13 @@ public final class OwnSteps {
         var replaced = steps.replaced(step.name());
         var outcome =
                 before != null && before.outcome() != null ? before.outcome() : attempt(step, work, before, replaced);
+        // The retry of a transaction may find its result in the database.
+        boolean isRecorded = step.kind() == StepKind.SQL
+                ? before != null || replaced != null
+                : before != null && before.outcome() != null;
+        if (isRecorded && outcome instanceof Done done) {
+            journal.lostSecrets().recorded(type, done.value());
+        }
         return switch (outcome) {
             case Done(var value) -> read(value, step, type);
             case Refused(var code, var reason, var _) when Code.REFUSED_BY_RULE.is(code) -> throw new Refusal(reason);

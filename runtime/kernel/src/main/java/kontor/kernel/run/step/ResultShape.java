@@ -2,6 +2,7 @@ package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
@@ -10,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the annotations of a step's result class, which another release may have recorded in another form. */
 public final class ResultShape {
+    private final Class<?> type;
     private final Shape shape;
 
     public ResultShape(Class<?> type) {
+        this.type = type;
         this.shape = of(type);
     }
 
@@ -30,7 +33,7 @@ public final class ResultShape {
 
     /** Returns a result as it is recorded: without its {@code @Secret} components. */
     public JsonNode withoutSecrets(JsonNode value) {
-        return shape instanceof Shape.Struct struct ? Shapes.withoutSecrets(struct.type(), value) : value;
+        return SecretParts.without(type, value);
     }
 
     /** Returns a recorded result in today's names, with today's defaults. */
