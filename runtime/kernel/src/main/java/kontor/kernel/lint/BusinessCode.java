@@ -68,7 +68,7 @@ public final class BusinessCode {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> businesses,
             Function<String, byte @Nullable []> classes) {
-        this(indexes, businesses, classes, _ -> null);
+        this(indexes, businesses, classes, path -> path.endsWith(".class") ? classes.apply(path.replaceFirst("\\.class$", "")) : null);
     }
 
     /** Reads businesses together with their templates. {@code resources} returns a file of the release by its path, or null. */

@@ -69,7 +69,10 @@ final class DataScan implements RuleAnalysis {
         return bodies.computeIfAbsent(rule, this::readBodies).getOrDefault(step, List.of());
     }
 
-    private synchronized Map<String, List<String>> readBodies(String rule) {
+    @Override
+ public byte @Nullable [] classFile(Class<?> type) { return resources.apply(DataUse.nameOf(type) + ".class"); }
+
+ private synchronized Map<String, List<String>> readBodies(String rule) {
         return NamedBodies.in(methods(rule), classes);
     }
 

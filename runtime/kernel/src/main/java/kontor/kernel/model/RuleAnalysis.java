@@ -1,9 +1,10 @@
 package kontor.kernel.model;
 
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
 
-/** The facts about the code of rules that decide whether a run may follow another release. Rules have their current names. */
+/** What a replay needs to know about the class files of its rule. Rules have their current names. */
 @ApiStatus.Internal
 public interface RuleAnalysis {
     /** That of a model that was built without class files. */
@@ -13,7 +14,10 @@ public interface RuleAnalysis {
         return DataUse.NONE;
     }
 
-    /** Returns a hash of each body that a rule has for steps of this name, in the order of its code. */
+    /** Returns the file of a class that the rules can see, or null if it is not available. */
+ default byte @Nullable [] classFile(Class<?> type) { return null; }
+
+ /** Returns a hash of each body that a rule has for steps of this name, in the order of its code. */
     default List<String> bodiesOf(String rule, String step) {
         return List.of();
     }

@@ -275,8 +275,9 @@ public final class KernelRun implements Run {
     @Override
     public <P, R> R ask(Command<P, R> command, P payload) {
         var reply = Values.done(messages.ask(command, payload));
+        steps.journal().lostSecrets().recorded(command.reply(), reply);
         var verb = steps.code().verb(command.name());
-        steps.arguments().see(command.reply());
+        
         if (verb != null && verb.reply() != null) {
             reply = Translation.value(verb.reply(), reply);
             steps.data().received(verb.reply(), reply);

@@ -1,5 +1,6 @@
 package kontor.kernel.run.replay;
 
+import kontor.kernel.model.SecretParts;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Model;
@@ -33,7 +34,7 @@ public final class ArgumentCheck {
 
     /** Notes the class of an answer. Once the rule may have a secret in a variable, no digest is recorded. */
     public void see(Class<?> answer) {
-        hasSeenSecret |= CapturedClass.of(answer).hasSecret();
+        hasSeenSecret |= SecretParts.occurIn(answer);
     }
 
     /** Returns the text to record with a new step, or null for none. */

@@ -1,5 +1,6 @@
 package kontor.kernel.run.replay;
 
+import kontor.kernel.model.SecretParts;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -14,7 +15,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.Secret;
 
 /** How the objects of a class are compared when the body of a step captures them. */
-record CapturedClass(Kind kind, List<Field> fields, boolean hasSecret) {
+record CapturedClass(Kind kind, List<Field> fields) {
     private static final Pattern TOOLS = Pattern.compile(
             "(kontor\\.(sdk|kernel)|org\\.slf4j|ch\\.qos|org\\.apache\\.logging|java\\.util\\.concurrent)\\..*");
 
@@ -23,8 +24,7 @@ record CapturedClass(Kind kind, List<Field> fields, boolean hasSecret) {
         protected CapturedClass computeValue(Class<?> type) {
             return new CapturedClass(
                     kindOf(type),
-                    fieldsOf(type).filter(field -> !isSecret(field)).toList(),
-                    hasSecret(type, new HashSet<>()));
+                    fieldsOf(type).filter(field -> !SecretParts.isSecret(type, field.getName())).toList());
         }
     };
 
@@ -77,19 +77,5 @@ record CapturedClass(Kind kind, List<Field> fields, boolean hasSecret) {
                         && field.trySetAccessible());
     }
 
-    private static boolean isSecret(Field field) {
-        return field.isAnnotationPresent(Secret.class);
-    }
-
-    private static boolean hasSecret(Type type, Set<Type> seen) {
-        return seen.add(type)
-                && switch (type) {
-                    case Class<?> array when array.isArray() -> hasSecret(array.componentType(), seen);
-                    case Class<?> plain ->
-                        fieldsOf(plain).anyMatch(field -> isSecret(field) || hasSecret(field.getGenericType(), seen));
-                    case ParameterizedType generic ->
-                        Stream.of(generic.getActualTypeArguments()).anyMatch(one -> hasSecret(one, seen));
-                    default -> false;
-                };
-    }
+    
 }

@@ -61,6 +61,7 @@ public final class RunJournal {
     private final List<StepRecord> unrecordedSteps = new ArrayList<>();
     private final List<Outgoing> sends = new ArrayList<>();
     private final StepMatch match;
+    private final LostSecrets lostSecrets;
     private final WindDown windDown;
     private final int forced;
     private final boolean hasOwnCode;
@@ -99,6 +100,7 @@ public final class RunJournal {
                         && code.rule(ticket.run().rule()) instanceof RuleModel rule
                         && !rule.fingerprint().equals(ticket.run().fingerprint()));
         this.host = host;
+        this.lostSecrets = new LostSecrets(ticket, code.analysis());
         this.windDown = new WindDown(ticket, host);
         this.levels = levels;
         this.compensations = new Compensations(ticket.steps());
@@ -158,6 +160,10 @@ public final class RunJournal {
         return personal;
     }
 
+    public LostSecrets lostSecrets() {
+        return lostSecrets;
+    }
+
     /** The index of the next step. */
     public int next() {
         return next;
@@ -200,7 +206,8 @@ public final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
-        var before = replay(index, kind, target, request, check);
+lostSecrets.advance();
+var before = replay(index, kind, target, request, check);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
     }
@@ -329,6 +336,9 @@ public final class RunJournal {
             if (trial != null) {
                 trial.differs(match.difference(Doubts.without(before), kind, target, request), before, target, request);
             }
+            if (lostSecrets.haveDecided()) {
+                finish(lostSecrets.failure("the condition before step " + step));
+            }
             finish(new End.Stopped(
                     Code.REPLAY_DIFFERS.id(),
                     "the code behaves differently when it is replayed: step " + step + " was recorded as "
@@ -348,6 +358,11 @@ public final class RunJournal {
             if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
                 finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
             }
+            if (before == null
+                    ? lostSecrets.haveDecided() || lostSecrets.reach(kind)
+                    : kind.callsOutside() && lostSecrets.reach(kind)) {
+                finish(lostSecrets.failure("step " + step + " (" + (kind.isOwnCode() ? target : kind.word()) + ")"));
+            }
             host.precedent().begins(step, kind, target, request, hash);
         }
         if (before == null) {
@@ -363,7 +378,9 @@ public final class RunJournal {
 
     private boolean isEquivalent(StepRecord before, StepKind kind, String target, JsonNode request) {
         return match.isSameAction(before, kind, target)
-                && (isForced(before) || match.isSameRequest(Doubts.without(before), request));
+                && (isForced(before)
+                        || match.isSameRequest(Doubts.without(before), request)
+                        || ((trial == null || !hasOwnCode) && lostSecrets.reach(kind)));
     }
 
     /** Whether an operator has let a step count as done, whatever its values were. */
@@ -644,7 +661,7 @@ public final class RunJournal {
             requireAllReplayed(end);
             compensate();
         }
-        finish(end);
+        finish(lostSecrets.checked(end));
     }
 
     /** Ends the attempt. Never returns. */

@@ -37,6 +37,7 @@ import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.Trial;
+import kontor.kernel.run.WaitKey;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Filters;
@@ -67,6 +68,8 @@ public final class Steps {
     private final ArgumentCheck arguments;
     private final SeenMessages seen = new SeenMessages();
     private final Set<String> generatedIds = new HashSet<>();
+    private final ChainDepth chain;
+    private @Nullable String decidedBy;
     private Instant now;
     private final CallerFiles callerFiles;
     private @Nullable TraceContext trace;
@@ -82,6 +85,8 @@ public final class Steps {
         this.data = new ReadData(code, rule, journal, isOldRelease());
         this.arguments = new ArgumentCheck(code, rule, journal);
         this.now = levels.startedAt();
+        this.chain = new ChainDepth(ticket.message().depth());
+        this.decidedBy = message().cause() instanceof Cause cause ? cause.decidedBy() : null;
         this.callerFiles =
                 new CallerFiles(levels.message(), () -> host.provisions().files());
         seen.take(message().id(), message().type(), message().accepted());
@@ -207,7 +212,11 @@ public final class Steps {
     public Cause cause(int step) {
         var run = ticket.run().id();
         var place = trace().at(TraceContext.spanOfStep(run, step));
-        return Cause.ofStep(message(), run, rule.name(), step).at(place);
+        return Cause.ofStep(message(), run, rule.name(), step).at(place).afterDecisionOf(decidedBy);
+    }
+
+    public ChainDepth chain() {
+        return chain;
     }
 
     /** Whether this is certainly the first attempt at any unrecorded step. */
@@ -330,7 +339,11 @@ public final class Steps {
 
     /** A wait for messages; the suspension is made from the step's index. */
     public JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
-        return suspend(StepKind.NEXT, type, request, suspension);
+        var found = suspend(StepKind.NEXT, type, request, suspension);
+        if (type.equals(WaitKey.DECISION)) {
+            decidedBy = found.path(WaitKey.DECIDED_BY).textValue();
+        }
+        return found;
     }
 
     public void each(NounModel noun, Filter filter, RowBody body) {
@@ -359,6 +372,9 @@ public final class Steps {
             var ended = before.endedAt() == null
                     ? now
                     : host.precedent().continued(runId(), before.index(), before.endedAt());
+            if (before.outcome() instanceof Done(var result)) {
+                chain.waited(kind, request, result, now, ended);
+            }
             now = ended.isBefore(now) ? now : ended;
             return Values.done(before.outcome());
         }
@@ -436,6 +452,9 @@ public final class Steps {
         var before = journal.begin(StepKind.CALL, target, request);
         var replaced = replaced(target);
         if (before != null && before.outcome() != null) {
+            if (before.outcome() instanceof Done(var value)) {
+                journal.lostSecrets().recorded(reply, value);
+            }
             return before.outcome();
         }
         var attempts = CallAttempts.attempts(before);
@@ -486,9 +505,7 @@ public final class Steps {
     }
 
     private static Outcome shown(Outcome outcome, Class<?> reply) {
-        return outcome instanceof Done(var value) && reply.isRecord()
-                ? new Done(Shapes.withoutSecrets(reply, value))
-                : outcome;
+        return outcome instanceof Done(var value) ? new Done(Shapes.withoutSecrets(reply, value)) : outcome;
     }
 
     // --- the end
