@@ -1,9 +1,11 @@
 package kontor.testkit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.Decision;
 import kontor.kernel.entity.Entities;
@@ -15,14 +17,19 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
 import kontor.kernel.model.WebhookWords;
 import kontor.kernel.policy.GrantedSends;
 import kontor.kernel.policy.Grants;
 import kontor.kernel.port.Store;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.RowFill;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
 import kontor.testkit.memory.MemoryStore;
@@ -84,7 +91,8 @@ final class Playthrough {
 
     private void play(StoryEvent event) {
         switch (event) {
-            case StoryEvent.Given(var noun, var entity) -> given(noun.name(), entity);
+            case StoryEvent.Given(var noun, var entity) -> given(noun.name(), Json.of(entity), List.of());
+            case StoryEvent.Unmigrated(var noun, var entity) -> unmigrated(noun.name(), Json.of(entity));
             case StoryEvent.When(var verb, var payload) -> when(verb.name(), payload);
             case StoryEvent.WhenAs(var caller, var verb, var payload) -> whenAs(caller, verb.name(), payload);
             case StoryEvent.WhenAll(var verb, var payloads) -> {
@@ -100,10 +108,44 @@ final class Playthrough {
         }
     }
 
+    private void unmigrated(String name, JsonNode entity) {
+        var fields = FieldMigration.all(
+                        java.util.Objects.requireNonNull(model.noun(name)).shape())
+                .stream()
+                .map(FieldMigration::field)
+                .toList();
+        if (fields.isEmpty()) {
+            throw new AssertionError("no business of this rehearsal has a migration of " + name + "; use given(...)");
+        }
+        given(name, entity, fields);
+    }
+
+    private EntityState migrate(NounModel noun, String id, EntityState before) {
+        try {
+            new RowFill(
+                            model,
+                            store,
+                            VirtualNode.Shape.STANDARD.shards(),
+                            _ -> CompletableFuture.completedStage(1L),
+                            Catalog.EMPTY,
+                            node::now)
+                    .fill(noun, List.of(new Store.EntityRow(id, before)));
+        } catch (KontorException e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
+        return join(store.entity(noun.name(), id)).orElseThrow();
+    }
+
     // Written directly to the store: the entity existed before the story, so no rule is triggered.
-    private void given(String name, Object entity) {
+    private void given(String name, JsonNode entity, List<String> unfilled) {
         var noun = java.util.Objects.requireNonNull(model.noun(name));
-        var fit = Fit.whole(Json.of(entity), noun.shape(), "/" + name);
+        var fields = noun.shape().fields().stream()
+                .filter(field -> !unfilled.contains(field.name()))
+                .toList();
+        var fit = Fit.whole(
+                entity,
+                new Shape.Struct(noun.shape().type(), fields, noun.shape().open() || !unfilled.isEmpty()),
+                "/" + name);
         if (!fit.fits()) {
             throw new AssertionError("the given " + name + " does not fit: " + fit.problems());
         }
@@ -116,9 +158,10 @@ final class Playthrough {
             UniqueValues.held(noun, after)
                     .forEach(value -> join(store.claim(UniqueValues.claim(noun, id, value, after.version()))));
             join(store.write(new Stored(name, id, shard, 1, event, EntityState.NONE, after, List.of())));
-            var text = Meaning.text(noun, after.state());
+            var filled = unfilled.isEmpty() ? after : migrate(noun, id, after);
+            var text = Meaning.text(noun, filled.state());
             if (!text.isEmpty()) {
-                join(store.embed(name, id, after.version(), outside.embedding(text)));
+                join(store.embed(name, id, filled.version(), outside.embedding(text)));
             }
         }
     }

@@ -136,6 +136,14 @@ public final class Rehearsal {
         return add(new StoryEvent.Given(noun, entity));
     }
 
+    /**
+     * Adds an entity that an earlier release has stored, and fills it as a deployment would. The values that you give for fields with a
+     * {@link kontor.sdk.Migration} are ignored. The story fails if the noun has no migration, or the deployment would be refused.
+     */
+    public <E> Rehearsal givenBeforeMigration(Noun<E> noun, E entity) {
+        return add(new StoryEvent.Unmigrated(noun, entity));
+    }
+
     /** Stores a file that the story can refer to, as an upload would. */
     public StoredFile file(String name, String type, byte[] content) {
         return StoredFile.withId(provisions

@@ -12,6 +12,9 @@ sealed interface StoryEvent {
     /** An entity that exists beforehand. */
     record Given(Noun<?> noun, Object entity) implements StoryEvent {}
 
+    /** An entity that was stored without the fields that migrations fill. */
+    record Unmigrated(Noun<?> noun, Object entity) implements StoryEvent {}
+
     /** A message comes from outside. */
     record When(Verb<?> verb, Object payload) implements StoryEvent {}
 

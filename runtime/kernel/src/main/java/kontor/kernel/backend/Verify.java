@@ -11,6 +11,7 @@ import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Claim;
@@ -147,8 +148,19 @@ public final class Verify {
                 return "its row is at version " + row.version() + ", its history at " + folded.version();
             }
             return folded.equals(row)
+                            || (row.deleted() && withoutMigrated(folded).equals(withoutMigrated(row)))
                     ? null
                     : "its row differs from its history; `kontor rebuild " + noun.name() + "` rebuilds it";
+        }
+
+        // A migration skips deleted rows, whose column may hold null or 0.
+        private EntityState withoutMigrated(EntityState entity) {
+            var state = entity.state() == null ? Json.object() : entity.state().deepCopy();
+            noun.fields().stream()
+                    .filter(field -> field.evolution().fill() != null)
+                    .forEach(field -> state.remove(field.name()));
+            return new EntityState(
+                    entity.version(), entity.createdAt(), entity.updatedAt(), entity.deleted(), state, entity.hash());
         }
 
         private CompletionStage<Optional<String>> claims(Histories store) {

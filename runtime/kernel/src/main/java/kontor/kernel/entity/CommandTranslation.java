@@ -10,6 +10,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
 import kontor.sdk.words.Change;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Turns a command of another release into one for the current noun. Fields that are gone are ignored; new ones are left
@@ -21,7 +22,7 @@ public final class CommandTranslation {
     /** Translates a command for this noun. */
     public static EntityCommand to(NounModel noun, EntityCommand command) {
         return switch (command) {
-            case EntityCommand.Create(var state) -> new EntityCommand.Create(Entities.normal(noun, state));
+            case EntityCommand.Create(var state) -> new EntityCommand.Create(whole(noun, state));
             case EntityCommand.Put(var state) -> put(noun, Translation.members(noun.shape(), state));
             case EntityCommand.Update(var changes, var create) ->
                 new EntityCommand.Update(changes(noun, changes), create);
@@ -37,11 +38,21 @@ public final class CommandTranslation {
         };
     }
 
+    /** A field that its migration has not filled stays absent, so that it is among the {@link #misfits}. */
+    private static ObjectNode whole(NounModel noun, ObjectNode state) {
+        var row = Entities.normal(noun, state);
+        noun.fields().stream()
+                .filter(field -> field.evolution().fill() != null && Fills.lacks(state, field))
+                .forEach(field -> row.remove(field.name()));
+        var filled = (ObjectNode) Translation.value(noun.shape(), row);
+        return filled.size() < noun.shape().fields().size() ? filled : Entities.normal(noun, filled);
+    }
+
     private static EntityCommand put(NounModel noun, ObjectNode state) {
         var given =
                 noun.fields().stream().filter(field -> state.has(field.name())).toList();
         if (given.size() == noun.fields().size()) {
-            return new EntityCommand.Put(Entities.normal(noun, state));
+            return new EntityCommand.Put(whole(noun, state));
         }
         var changes = given.stream()
                 .map(field -> new FieldChange(field.name(), Change.Kind.SET, state.get(field.name())))
@@ -62,6 +73,26 @@ public final class CommandTranslation {
             }
         }
         return translated;
+    }
+
+    /** Returns the fields that an older release's upsert would invent in a new entity, because their migration has been removed. */
+    @ApiStatus.Internal
+    public static List<Misfits.Misfit> gapsIfNew(NounModel old, NounModel noun, EntityCommand translated) {
+        return switch (translated) {
+            case EntityCommand.Update update
+            when update.create() ->
+                Misfits.unreadable(noun.shape(), Json.object()).stream()
+                        .filter(misfit -> old.field(misfit.path()) == null
+                                && noun.field(misfit.path()) instanceof Shape.FieldShape field
+                                && Shape.Fill.REMOVED.equals(field.evolution().fill()))
+                        .toList();
+            case EntityCommand.Prepare prepare -> gapsIfNew(old, noun, prepare.command());
+            case EntityCommand.Sequence(var commands) ->
+                commands.stream()
+                        .flatMap(one -> gapsIfNew(old, noun, one).stream())
+                        .toList();
+            default -> List.of();
+        };
     }
 
     /** Returns the values in a translated command that the noun cannot hold, such as a constant that was removed. */

@@ -20,6 +20,7 @@ import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
@@ -154,6 +155,9 @@ public final class Entities {
         if (state.exists() && problems.isEmpty()) {
             return change(noun, state, wanted, asked);
         }
+        if (problems.isEmpty()) {
+            migrate(noun, wanted, update, problems);
+        }
         var fit = problems.isEmpty() ? Fit.whole(wanted, noun.shape(), "") : new Fit.Result(wanted, problems);
         return fit.fits()
                 ? happens(Kind.CREATED, state, (ObjectNode) fit.value(), asked)
@@ -163,6 +167,20 @@ public final class Entities {
                                 + fit.problems().getFirst().detail() + " ("
                                 + fit.problems().getFirst().pointer() + ")",
                         fit.problems());
+    }
+
+    // The upsert may be that of a release without the field.
+    private static void migrate(NounModel noun, ObjectNode fresh, Update update, List<Problem> problems) {
+        try {
+            fresh.setAll(Fills.values(
+                    noun,
+                    fresh,
+                    field -> update.changes().stream()
+                            .noneMatch(change -> field.names().contains(change.field())),
+                    _ -> false));
+        } catch (FieldMigration.Failure e) {
+            problems.add(new Problem("/" + Fit.escape(e.field()), String.valueOf(e.getMessage())));
+        }
     }
 
     private static ObjectNode blank(NounModel noun, String id) {
@@ -285,6 +303,11 @@ public final class Entities {
         var event = new EntityEvent(version, time, kind, change, asked.cause(), asked.key(), hash);
         var created = kind == Kind.CREATED ? time : state.createdAt();
         return new Decision.Happens(event, new EntityState(version, created, time, kind == Kind.DELETED, wanted, hash));
+    }
+
+    /** Decides the event of a migration. It lists every value, also 0 and null, so that the history shows the row as filled. */
+    static Decision fill(NounModel noun, EntityState state, ObjectNode values, Asked asked) {
+        return event(Kind.UPDATED, state, values, normal(noun, current(state)).setAll(values), asked);
     }
 
     /** The hash of an event: of its content and of the previous hash. */

@@ -1,5 +1,6 @@
 package kontor.kernel.entity;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import kontor.kernel.Limits;
@@ -13,6 +14,7 @@ import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,15 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
         clock.observe(asked.now());
         var caused = Triggers.caused(model, noun, id, state, event, after, change.depth());
         return new Stored(noun.name(), id, shard, epoch, event, state, after, stamped(caused, now));
+    }
+
+    /** Plans the write of the values that migrations have computed. It starts no rule. */
+    @ApiStatus.Internal
+    public Plan fill(NounModel noun, String id, EntityState state, ObjectNode values, Entities.Asked asked) {
+        var fill = (Decision.Happens) Entities.fill(noun, state, values, asked);
+        var caused = Triggers.withoutRules(Triggers.caused(model, noun, id, state, fill.event(), fill.after(), 0));
+        return withinLimits(new Stored(
+                noun.name(), id, shard, epoch, fill.event(), state, fill.after(), stamped(caused, asked.now())));
     }
 
     private List<Stored.Caused> stamped(List<Stored.Caused> caused, Instant now) {

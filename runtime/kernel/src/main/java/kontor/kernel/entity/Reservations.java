@@ -35,15 +35,22 @@ final class Reservations {
      * change was planned, so the other fields keep the values that they have now.
      */
     static @Nullable ObjectNode stateAfter(NounModel noun, EntityState entity, PlannedChange change) {
-        if (change.state() == null) {
+        var planned = change.state();
+        if (planned == null) {
             return null;
         }
-        if (!entity.exists() || entity.state() == null) {
-            return Entities.normal(noun, change.state());
-        }
-        var set = Json.object().<ObjectNode>setAll(change.state()).retain(change.fields());
-        return Entities.normal(
-                noun, Entities.normal(noun, entity.state()).setAll(Translation.members(noun.shape(), set)));
+        var set = Json.object().<ObjectNode>setAll(planned).retain(change.fields());
+        var row = Entities.normal(
+                noun,
+                !entity.exists() || entity.state() == null
+                        ? planned
+                        : Entities.normal(noun, entity.state()).setAll(Translation.members(noun.shape(), set)));
+        // A deployment leaves such a row to its transaction, whose event must have the next version.
+        return Fills.filledIfPossible(
+                noun,
+                row,
+                field -> Fills.lacks(planned, field)
+                        && Fills.unfilled(noun, field).equals(row.get(field.name())));
     }
 
     /** Returns the unique values that an entity gains if its reservation is committed. */

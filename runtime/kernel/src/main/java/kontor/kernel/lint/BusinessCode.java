@@ -76,7 +76,8 @@ public final class BusinessCode {
                         .map(Class::getClassLoader)
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
-        var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll);
+        var built = ModelBuilder.buildNaming(
+                indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.reads(one, files));
         this.analysis = new Analysis(
                 indexes,
                 businesses,
@@ -109,7 +110,8 @@ public final class BusinessCode {
                     bodies.add(body);
                     return facts.fingerprints().getOrDefault(body, "");
                 },
-                resources::putAll);
+                resources::putAll,
+                one -> MigrationScan.reads(one, new ClassFiles(analysis.classes())));
         return bodies.equals(facts.fingerprints().keySet())
                 ? new BusinessCode(this, built, resources)
                 : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes());

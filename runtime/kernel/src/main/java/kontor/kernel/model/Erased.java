@@ -10,6 +10,9 @@ public final class Erased {
     /** The placeholder for a string that cannot be null. */
     public static final String TEXT = "[forgotten]";
 
+    /** The member of a stored row that lists its fields with erased values, and {@code id} if the row is that of an erased person. */
+    public static final String FIELDS = "$erased";
+
     private Erased() {}
 
     /** Returns whether a value is the placeholder for erased data that cannot be null: {@link #TEXT}, 0, false or an empty collection. */

@@ -35,6 +35,9 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
     private static final String REPLY = ">";
     private static final String BUSINESS = ":";
 
+    /** The part of a field that has had a migration. Its backfill only keeps it from being omitted. */
+    private static final Lineage MIGRATED = new Lineage(List.of("!"), "true", List.of());
+
     /** Noun, then verb or field, then the other noun of a relation, or an edge with its value. */
     private static final Pattern TYPE =
             Pattern.compile("([^.]+)\\.([^.]+)(?:\\.by\\.([^.(]+)|\\.(\\w+)(?:\\((.*)\\))?)?");
@@ -66,11 +69,14 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
         return partsOf(shape).reduce(lineage, Lineage::with);
     }
 
+    private static Lineage ofField(FieldShape field) {
+        var lineage = of(field.names(), field.evolution().backfill(), field.shape());
+        return field.evolution().fill() == null ? lineage : lineage.with(MIGRATED);
+    }
+
     private static Stream<Lineage> partsOf(Shape shape) {
         return switch (shape) {
-            case Shape.Struct struct ->
-                struct.fields().stream()
-                        .map(field -> of(field.names(), field.evolution().backfill(), field.shape()));
+            case Shape.Struct struct -> struct.fields().stream().map(Lineage::ofField);
             case Shape.Choice choice ->
                 choice.aliases().entrySet().stream()
                         .map(alias -> named(List.of(CONSTANT + alias.getKey(), CONSTANT + alias.getValue())));
@@ -199,8 +205,11 @@ public record Lineage(List<String> names, @Nullable String backfill, List<Lineag
                 .toList();
         var fallback = field.evolution().fallback();
         var kept = backfill == null ? null : Fit.known(Json.parse(backfill), shape, "");
+        var fill = field.evolution().fill() == null && field.required() && parts.contains(MIGRATED)
+                ? Shape.Fill.REMOVED
+                : field.evolution().fill();
         return field.with(
-                shape, new Shape.Evolution(own, fallback, kept != null && kept.fits() ? kept.value() : fallback));
+                shape, new Shape.Evolution(own, fallback, kept != null && kept.fits() ? kept.value() : fallback, fill));
     }
 
     private Shape applyToValue(Shape shape) {

@@ -87,6 +87,13 @@ public final class Misfits {
             var path = prefix + field.name();
             if (value.hasNonNull(field.name())) {
                 check(field, value.get(field.name()), path);
+            } else if (field.evolution().fill() != null && (field.required() || !value.has(field.name()))) {
+                found.add(new Misfit(
+                        path,
+                        Kind.MISSING,
+                        Shape.Fill.REMOVED.equals(field.evolution().fill())
+                                ? "has no value, and its migration is gone: keep the migration"
+                                : "has no value, and its migration cannot compute one: correct the migration"));
             } else if (field.required()) {
                 found.add(
                         isPrimitive(shape, field)
@@ -94,7 +101,7 @@ public final class Misfits {
                                 : new Misfit(
                                         path,
                                         Kind.MISSING,
-                                        "is required and has no value: give it a @Default, or make it @Nullable; if it was renamed, say @Was"));
+                                        "is required and has no value: fill it with a Migration, give it a @Default, or make it @Nullable; if it was renamed, say @Was"));
             }
         }
         for (var member : value.properties()) {
@@ -107,8 +114,15 @@ public final class Misfits {
         }
     }
 
-    /** Returns the value of a field that was never set: null, or 0 or false for a primitive. */
+    /**
+     * Returns the value of a field that was never set: null, or 0 or false for a primitive. One with a migration stays null, unless it
+     * is personal, because an erased primitive is 0 or false.
+     */
     public static JsonNode unset(Shape.Struct shape, FieldShape field) {
+        return field.evolution().fill() == null || shape.isPersonal(field) ? zero(shape, field) : Json.of(null);
+    }
+
+    static JsonNode zero(Shape.Struct shape, FieldShape field) {
         if (!field.required() || !isPrimitive(shape, field)) {
             return Json.of(null);
         }

@@ -2,6 +2,7 @@ package kontor.kernel.model;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import kontor.kernel.run.WriteRule;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Migration;
 import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.Subject;
@@ -40,6 +42,7 @@ public final class ModelBuilder {
     private final Map<String, List<Trigger<?>>> triggers = new LinkedHashMap<>();
     private final List<String> businesses = new ArrayList<>();
     private final Map<String, Policy> policies = new LinkedHashMap<>();
+    private final Map<String, Migration> migrations = new LinkedHashMap<>();
     private final Map<String, EagerResource> resources = new LinkedHashMap<>();
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
@@ -83,11 +86,23 @@ public final class ModelBuilder {
             Collection<? extends Class<? extends Business>> classes,
             BiFunction<String, Object, String> fingerprint,
             Consumer<Map<String, EagerResource>> eager) {
+        return buildNaming(indexes, classes, fingerprint, eager, _ -> null);
+    }
+
+    /** Also knows which components each migration reads. */
+    @ApiStatus.Internal
+    public static Model buildNaming(
+            Collection<Index> indexes,
+            Collection<? extends Class<? extends Business>> classes,
+            BiFunction<String, Object, String> fingerprint,
+            Consumer<Map<String, EagerResource>> eager,
+            Migrations.Reads reads) {
         var builder = new ModelBuilder(fingerprint, indexes);
         indexes.forEach(builder::vocabulary);
         builder.semanticSearch();
         builder.httpWrites();
         classes.forEach(builder::business);
+        builder.migrations(reads);
         builder.forwarding();
         builder.check();
         FlowControls.requireSameInGroups(builder.rules.values());
@@ -204,6 +219,23 @@ public final class ModelBuilder {
         return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
     }
 
+    private void migrations(Migrations.Reads reads) {
+        if (migrations.isEmpty()) {
+            return;
+        }
+        // Reading the code also checks that it is deterministic.
+        migrations.forEach((name, migration) -> {
+            var _ = fingerprint.apply(name, migration.function());
+        });
+        Migrations.attach(migrations, reads, nouns);
+        var byRecord = new HashMap<Class<?>, NounModel>();
+        for (var noun : nouns.values()) {
+            byRecord.put(noun.shape().type(), noun);
+            lineage = lineage.with(Lineage.ofNoun(noun.names(), noun.shape()));
+        }
+        verbs.replaceAll((_, verb) -> Migrations.within(verb, byRecord::get));
+    }
+
     private void httpWrites() {
         var shape = new Shape.Struct(Object.class, List.of(), true);
         verbs.put(Names.WRITE, new VerbModel(Names.WRITE, VerbModel.Kind.COMMAND, shape, "id", null, false));
@@ -233,6 +265,7 @@ public final class ModelBuilder {
         found.names().forEach(names -> lineage = lineage.with(Lineage.named(names)));
         found.rules().forEach((name, rule) -> rule(name, found.business().name(), rule));
         resources.putAll(found.resources());
+        migrations.putAll(found.migrations());
         found.policies().forEach((name, policy) -> {
             if (policies.put(name, policy) != null) {
                 throw new KontorException(

@@ -14,19 +14,21 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
+import kontor.sdk.Migration;
 import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Collector;
 import kontor.sdk.spi.EagerResource;
 
-/** Finds the rules and policies in the fields of a business and of its nested classes. */
+/** Finds the rules, policies and migrations in the fields of a business and of its nested classes. */
 final class RuleFields {
     private final Map<String, Rule> rules = new LinkedHashMap<>();
 
     private final List<List<String>> names = new ArrayList<>();
     private final Map<String, Policy> policies = new TreeMap<>();
 
+    private final Map<String, Migration> migrations = new LinkedHashMap<>();
     private final Map<String, EagerResource> resources = new LinkedHashMap<>();
 
     private RuleFields() {}
@@ -37,6 +39,7 @@ final class RuleFields {
             Map<String, Rule> rules,
             List<List<String>> names,
             Map<String, Policy> policies,
+            Map<String, Migration> migrations,
             Map<String, EagerResource> resources) {}
 
     static BusinessRules of(Class<? extends Business> type) {
@@ -49,7 +52,8 @@ final class RuleFields {
             return business;
         });
         fields.refuseUnassigned(type, collected.made());
-        return new BusinessRules(collected.value(), fields.rules, fields.names, fields.policies, fields.resources);
+        return new BusinessRules(
+                collected.value(), fields.rules, fields.names, fields.policies, fields.migrations, fields.resources);
     }
 
     private void nested(Class<?> outer, List<String> paths) {
@@ -60,7 +64,7 @@ final class RuleFields {
                     && Modifier.isStatic(inner.getModifiers());
             if (holds) {
                 var name = below(paths, inner, inner.getSimpleName());
-                if (hasRulesOrPolicies(inner)) {
+                if (hasDeclarations(inner)) {
                     read(inner, instance(inner), name);
                 }
                 nested(inner, name);
@@ -75,9 +79,11 @@ final class RuleFields {
         return classes;
     }
 
-    private static boolean hasRulesOrPolicies(Class<?> type) {
+    private static boolean hasDeclarations(Class<?> type) {
         for (var field : type.getDeclaredFields()) {
-            if (Rule.class.isAssignableFrom(field.getType()) || Policy.class.isAssignableFrom(field.getType())) {
+            if (Rule.class.isAssignableFrom(field.getType())
+                    || Policy.class.isAssignableFrom(field.getType())
+                    || field.getType() == Migration.class) {
                 return true;
             }
         }
@@ -93,6 +99,9 @@ final class RuleFields {
             } else if (Policy.class.isAssignableFrom(field.getType())) {
                 policies.put(paths.getLast() + "." + field.getName(), (Policy)
                         value(field, holder, "policy", "Policy.forRole(...)"));
+            } else if (field.getType() == Migration.class) {
+                migrations.put(paths.getLast() + "." + field.getName(), (Migration)
+                        value(field, holder, "migration", "Migration.fill(...)"));
             }
         }
         for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {

@@ -1,11 +1,13 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kontor.sdk.Personal;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,14 @@ public sealed interface Shape {
         /** Whether the record is one of Kontor's own words. */
         public boolean isBuiltIn() {
             return type.getPackageName().startsWith("kontor.sdk.");
+        }
+
+        /** Whether a field is marked as personal as a whole. */
+        boolean isPersonal(FieldShape field) {
+            return type.isRecord()
+                    && Stream.of(type.getRecordComponents())
+                            .anyMatch(one ->
+                                    one.getName().equals(field.name()) && one.isAnnotationPresent(Personal.class));
         }
 
         /** Returns the Java type of a field; null if this is not a record. Internal. */
@@ -193,12 +203,29 @@ public sealed interface Shape {
      * @param names its names in all releases, oldest first; may be empty if it has only one
      * @param fallback the value in input that lacks it
      * @param backfill the value in stored data that lacks it
+     * @param fill the migration that computes that value, which takes precedence
      */
     record Evolution(
             List<String> names,
             @Nullable JsonNode fallback,
-            @Nullable JsonNode backfill) {
+            @Nullable JsonNode backfill,
+            @Nullable Fill fill) {
         public static final Evolution NONE = new Evolution(List.of(), null, null);
+
+        /** The evolution of a field without a migration. */
+        public Evolution(List<String> names, @Nullable JsonNode fallback, @Nullable JsonNode backfill) {
+            this(names, fallback, backfill, null);
+        }
+    }
+
+    /** The migration of a field. */
+    @ApiStatus.Internal
+    interface Fill {
+        /** Stands for the migration of an earlier release. It computes nothing, but shows that 0 is no substitute for the value. */
+        Fill REMOVED = (_, record) -> record;
+
+        /** Returns the record with the field's value, or unchanged if it has one or none can be computed. */
+        ObjectNode supply(Struct shape, ObjectNode record);
     }
 
     /** Returns its name in errors and in the API, such as {@code text} or {@code list of decimal}. */

@@ -15,20 +15,36 @@ import kontor.kernel.model.Shape.FieldShape;
 public final class Translation {
     private Translation() {}
 
-    /** Translates a value into the names of a shape. */
+    /** Translates a value into the names of a shape, and adds what its migrations can compute. */
     public static JsonNode value(Shape shape, JsonNode value) {
         return switch (shape) {
             case Shape.Choice choice
             when value.isTextual() && choice.aliases().containsKey(value.textValue()) ->
                 Json.of(choice.aliases().get(value.textValue()));
-            case Shape.Struct struct when value instanceof ObjectNode object -> record(struct, object);
+            case Shape.Struct struct
+            when value instanceof ObjectNode object -> withBackfills(struct, migrated(struct, members(struct, object)));
             default -> elements(shape, value, Translation::value);
         };
     }
 
-    /** Translates a whole record, and adds its backfills. */
+    /** Translates a whole record, and adds its backfills. It calls no migration of the record, because a row must follow from its events. */
     public static ObjectNode record(Shape.Struct shape, ObjectNode object) {
-        var result = members(shape, object);
+        return withBackfills(shape, members(shape, object));
+    }
+
+    private static ObjectNode migrated(Shape.Struct shape, ObjectNode object) {
+        var result = object;
+        for (var field : shape.fields()) {
+            var fill = field.evolution().fill();
+            if (fill != null) {
+                result = fill.supply(shape, result);
+            }
+        }
+        return result;
+    }
+
+    private static ObjectNode withBackfills(Shape.Struct shape, ObjectNode object) {
+        var result = object;
         for (var field : shape.fields()) {
             var backfill = field.evolution().backfill();
             if (backfill != null && !(field.required() ? result.hasNonNull(field.name()) : result.has(field.name()))) {
@@ -143,6 +159,8 @@ public final class Translation {
      * Returns whether a field may be stored under another name, or with a value other than the one that it reads as.
      */
     public static boolean affects(FieldShape field) {
-        return field.names().size() > 1 || !signature(field).isEmpty();
+        return field.names().size() > 1
+                || field.evolution().fill() != null
+                || !signature(field).isEmpty();
     }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 import kontor.sdk.Personal;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,15 @@ public final class UnreadableRows {
             return Json.MAPPER.treeToValue(node, type);
         } catch (JsonProcessingException e) {
             return despite(e, node, type);
+        }
+    }
+
+    /** Converts a record despite the checks of its constructor. Returns null if that is impossible. */
+    static <T> @Nullable T unchecked(JsonNode node, Class<T> type) {
+        try {
+            return Lenient.MAPPER.treeToValue(node, type);
+        } catch (JsonProcessingException e) {
+            return null;
         }
     }
 
@@ -71,7 +81,8 @@ public final class UnreadableRows {
     }
 
     /** Whether some record in a value has lost all the values of one person. */
-    private static boolean lacksPerson(Shape shape, JsonNode value) {
+    @ApiStatus.Internal
+    public static boolean lacksPerson(Shape shape, JsonNode value) {
         return switch (shape) {
             case Shape.Struct record
             when value.isObject() ->

@@ -26,7 +26,9 @@ public final class Persons {
         return of(noun.firstName(), id);
     }
 
-    static String of(String noun, String id) {
+    /** Returns the person name of an entity, by the first name of its noun. */
+    @ApiStatus.Internal
+    public static String of(String noun, String id) {
         return Ids.hash("person", noun, id);
     }
 

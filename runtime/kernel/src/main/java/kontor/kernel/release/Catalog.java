@@ -1,5 +1,6 @@
 package kontor.kernel.release;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,11 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import kontor.kernel.model.Deployment;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Shape.FieldShape;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +30,26 @@ import org.jspecify.annotations.Nullable;
  * @param deployments the number of times that another release became the newest
  * @param releases in the order of their last deployments: the last one is the newest
  * @param report the lines of the last deployment's check
+ * @param migrated for each field that has had a migration, by its first name, the last deployment with that migration
+ * @param migrating whether a node is filling rows for the next deployment, so that no other may write
  */
-public record Catalog(long deployments, List<Release> releases, List<String> report) {
+public record Catalog(
+        long deployments,
+        List<Release> releases,
+        List<String> report,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> migrated,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean migrating) {
     public static final Catalog EMPTY = new Catalog(0, List.of(), List.of());
+
+    public Catalog {
+        // The JSON omits an empty map.
+        migrated = migrated == null ? Map.of() : migrated;
+    }
+
+    /** The catalog of a store that has had no migration. */
+    public Catalog(long deployments, List<Release> releases, List<String> report) {
+        this(deployments, releases, report, Map.of(), false);
+    }
 
     /**
      * The code that a node was started with.
@@ -83,7 +107,38 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
         var all = new ArrayList<>(releases);
         all.removeIf(release -> release.id().equals(newest.id()));
         all.add(newest);
-        return new Catalog(deployments + 1, all, lines);
+        return new Catalog(deployments + 1, all, lines, migrated, false);
+    }
+
+    /** Returns a copy which says that the last deployment had the migrations of a model. */
+    @ApiStatus.Internal
+    public Catalog migratedBy(Model model) {
+        var all = new TreeMap<>(migrated);
+        for (var noun : model.nouns()) {
+            FieldMigration.all(noun.shape()).forEach(one -> all.put(key(noun, one.in(noun.shape())), deployments));
+        }
+        return new Catalog(deployments, releases, report, all, migrating);
+    }
+
+    @ApiStatus.Internal
+    public Catalog withMigrating(boolean next) {
+        return new Catalog(deployments, releases, report, migrated, next);
+    }
+
+    /** Returns the last deployment that had a migration of a field, or -1 if none had. */
+    long lastMigration(NounModel noun, FieldShape field) {
+        return migrated.getOrDefault(key(noun, field), -1L);
+    }
+
+    /** Whether a noun has a migration that the newest release lacks. */
+    @ApiStatus.Internal
+    public boolean lacksMigrationOf(NounModel noun) {
+        return FieldMigration.all(noun.shape()).stream()
+                .anyMatch(one -> lastMigration(noun, one.in(noun.shape())) < deployments);
+    }
+
+    private static String key(NounModel noun, FieldShape field) {
+        return noun.firstName() + "." + field.names().getFirst();
     }
 
     /**
@@ -107,7 +162,7 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
                         since));
             }
         }
-        return new Catalog(deployments, kept, report);
+        return new Catalog(deployments, kept, report, migrated, migrating);
     }
 
     /** Returns the position of a release among the others. */

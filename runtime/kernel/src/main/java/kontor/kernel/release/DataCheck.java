@@ -1,5 +1,6 @@
 package kontor.kernel.release;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,14 +13,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import kontor.kernel.entity.Fills;
+import kontor.kernel.model.Erased;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Misfits.Misfit;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.release.ChangeReport.Data;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of the nouns that a release changes, and counts those that the release could not read unchanged. */
@@ -41,6 +48,9 @@ public final class DataCheck {
     private final List<String> notes = new ArrayList<>();
     private final Set<String> unfilled = new TreeSet<>();
     private final Lineage lineage;
+    private final List<NounModel> migrating = new ArrayList<>();
+    private final Catalog catalog;
+    private final ErasedFields erased;
 
     /** Checks a model that knows the store's lineage. Refused with KON-1115 if it uses two names of one thing. */
     public DataCheck(Model model, Inventory store, Consumer<String> progress) {
@@ -48,10 +58,10 @@ public final class DataCheck {
         this.store = store;
         this.progress = progress;
         this.lineage = model.lineage();
-        this.before = store.catalog()
-                .newest()
-                .map(release -> store.manifest(release.id()))
-                .orElse(null);
+        this.catalog = store.catalog();
+        this.erased = new ErasedFields(model, store);
+        this.before =
+                catalog.newest().map(release -> store.manifest(release.id())).orElse(null);
         lineage.refuseAmbiguity(model);
         var stored = store.nouns();
         stored.forEach(name -> table(name, stored));
@@ -67,6 +77,12 @@ public final class DataCheck {
      */
     public Set<String> unfilled() {
         return unfilled;
+    }
+
+    /** Returns the nouns whose rows may lack the value of a migration; see {@link RowFill}. */
+    @ApiStatus.Internal
+    public List<NounModel> migrating() {
+        return migrating;
     }
 
     List<String> notes() {
@@ -98,9 +114,22 @@ public final class DataCheck {
                     name,
                     "has a table in addition to that of its earlier name: remove the @Was, and move the rows with export and import",
                     true);
+        } else if (needsFill(noun, types)) {
+            migrating.add(noun);
+            scan(name, noun, types);
         } else if (!noun.shape().isBuiltIn() && (types == null || hasChanged(noun, types))) {
             scan(name, noun, types);
         }
+    }
+
+    private boolean needsFill(NounModel noun, @Nullable Map<String, String> types) {
+        return catalog.lacksMigrationOf(noun)
+                || noun.fields().stream()
+                        .anyMatch(field -> FieldMigration.of(field) != null
+                                && field.required()
+                                && types != null
+                                && Manifest.under(field.names(), types) instanceof String type
+                                && Manifest.isOptional(type));
     }
 
     private void reportNoun(String noun, String problem, boolean refused) {
@@ -118,21 +147,27 @@ public final class DataCheck {
     }
 
     private void scan(String table, NounModel noun, @Nullable Map<String, String> types) {
-        var counts = new LinkedHashMap<Misfit, Long>();
+        var counts = new LinkedHashMap<Misfit, RowTally>();
+        var migrations = new MigrationCheck(model, noun, catalog, erased);
+        boolean migrates = migrating.contains(noun);
         var filled = new TreeMap<String, Long>();
         var columns = new HashSet<String>();
         var read = new AtomicLong();
         store.rows(table).limit(before == null ? SAMPLE : Long.MAX_VALUE).forEach(row -> {
             progress.accept(ChangeReport.count(read.incrementAndGet(), "row") + " of " + noun.name());
             row.fieldNames().forEachRemaining(columns::add);
-            for (var misfit : new LinkedHashSet<>(Misfits.of(noun.shape(), row))) {
+            if (migrates) {
+                migrations.add(row);
+            }
+            for (var misfit : misfits(noun, row)) {
                 if (counts.containsKey(misfit) || (counts.size() < MAX_PROBLEMS && isReported(noun, misfit, types))) {
-                    counts.merge(misfit, 1L, Long::sum);
+                    counts.computeIfAbsent(misfit, _ -> new RowTally()).add(row, "");
                 }
             }
             for (var field : noun.fields()) {
                 if (field.evolution().backfill() != null
-                        && field.names().stream().noneMatch(field.required() ? row::hasNonNull : row::has)) {
+                        && FieldMigration.of(field) == null
+                        && Fills.lacks(row, field)) {
                     filled.merge(field.name(), 1L, Long::sum);
                 }
             }
@@ -147,6 +182,33 @@ public final class DataCheck {
         filled.forEach(
                 (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
         counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns, isNew(noun, misfit, types)));
+        migrations.report(problems, notes);
+    }
+
+    /** Returns the misfits of a row, without the gaps that a migration fills or an erasure has left. */
+    private Set<Misfit> misfits(NounModel noun, JsonNode row) {
+        var misfits = new LinkedHashSet<>(Misfits.of(noun.shape(), row));
+        misfits.removeIf(misfit -> misfit.path().equals(Erased.FIELDS)
+                || (misfit.kind() == Misfits.Kind.MISSING
+                        && (FieldMigration.of(noun.field(misfit.path())) != null
+                                || erased.isErased(noun, row, misfit.path().split("\\.", 2)[0]))));
+        return misfits;
+    }
+
+    /** Whether a path leads to a field with a migration, in the copy of a record that another noun holds. */
+    private boolean isMigratedCopy(Shape shape, List<String> path) {
+        return switch (shape) {
+            case Shape.ListOf(var element) -> isMigratedCopy(element, path);
+            case Shape.MapOf(var element) -> isMigratedCopy(element, path);
+            case Shape.Struct struct
+            when path.size() == 1 ->
+                model.noun(struct.type()) instanceof NounModel noun
+                        && FieldMigration.of(noun.field(path.getFirst())) != null;
+            case Shape.Struct struct ->
+                struct.field(path.getFirst()) instanceof FieldShape field
+                        && isMigratedCopy(field.shape(), path.subList(1, path.size()));
+            default -> false;
+        };
     }
 
     // Earlier versions stored malformed values. They stop no deployment, but somebody must correct them.
@@ -173,7 +235,17 @@ public final class DataCheck {
                 .equals(type);
     }
 
-    private void report(NounModel noun, Misfit misfit, long rows, Set<String> columns, boolean isNew) {
+    private void report(NounModel noun, Misfit misfit, RowTally rows, Set<String> columns, boolean isNew) {
+        if ((misfit.kind() == Misfits.Kind.ZERO || misfit.kind() == Misfits.Kind.MISSING)
+                && isMigratedCopy(noun.shape(), List.of(misfit.path().split("\\.", -1)))) {
+            problems.add(new Data(
+                    noun.name(),
+                    misfit.path(),
+                    "has no value, because a migration fills only the rows of its own noun: also give it a @Default, or make it @Nullable",
+                    rows.count(),
+                    true));
+            return;
+        }
         var field = noun.field(misfit.path());
         // Rows that predate retained releases may have had this misfit for a long time: only a new column is certainly
         // due to this release.
@@ -182,8 +254,8 @@ public final class DataCheck {
         var data = new Data(
                 noun.name(),
                 lastName(noun, misfit.path()),
-                misfit.problem(),
-                rows,
+                misfit.problem() + (misfit.kind() == Misfits.Kind.MISSING ? rows.names() : ""),
+                rows.count(),
                 misfit.kind() != Misfits.Kind.GONE && isNew && isCausedByRelease);
         if (misfit.kind() != Misfits.Kind.ZERO) {
             problems.add(data);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
@@ -130,7 +131,7 @@ final class RunsCheck {
                 .toList();
         return Misfits.unreadable(record, Json.object()).stream()
                 .map(Misfits.Misfit::path)
-                .filter(name -> !had.contains(name))
+                .filter(name -> !had.contains(name) && FieldMigration.of(record.field(name)) == null)
                 .toList();
     }
 }

@@ -37,6 +37,7 @@ import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.Timing;
 import org.jetbrains.annotations.ApiStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final ScheduledExecutorService worker = Executors.newScheduledThreadPool(
             2, Thread.ofPlatform().daemon().name("releases-", 0).factory());
     private volatile Running running;
+    private boolean pausedForMigration;
     private Consumer<Deployed> listener = _ -> {};
 
     private record Running(ReleaseLoader.Loaded release, Instant since, Renderer templates) {}
@@ -206,17 +208,31 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         } catch (RuntimeException e) {
             if (paused.get()) {
                 store.adopt(live.get());
-                // A new instance, so that entities loaded in the meantime are reloaded.
-                live.resume(live.get().in(live.get().deployment()));
+                resumeUnchanged();
             }
             worker.execute(this::closeOlderResources);
             throw e;
         }
     }
 
+    // A new instance, so that entities loaded in the meantime are reloaded.
+    private void resumeUnchanged() {
+        pausedForMigration = false;
+        live.resume(live.get().in(live.get().deployment()));
+    }
+
     private synchronized void follow() {
         var catalog = releases.read().catalog();
+        // A shard that this node claims waits here, so it writes nothing during a migration.
+        if (catalog.migrating()) {
+            pausedForMigration = true;
+            live.pause();
+            catalog = MigrationLease.awaitFree(releases, Timing.SYSTEM).catalog();
+        }
         if (catalog.deployments() <= live.get().deployment().number()) {
+            if (pausedForMigration) {
+                resumeUnchanged();
+            }
             return;
         }
         var newest = catalog.newest().orElseThrow();
@@ -240,6 +256,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     private void run(ReleaseLoader.Loaded release, Model model, Catalog catalog) {
         running = running(release, catalog);
+        pausedForMigration = false;
         live.resume(model);
         listener.accept(deployed());
         announce(model.release());
@@ -308,6 +325,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         var before = releases.read();
         var model = live.get();
         if (before.catalog().deployments() == model.deployment().number()
+                && !before.catalog().migrating()
                 && before.catalog().releases().size() > 1) {
             var after = before.catalog().swept(inventory.needed(model), now, SWEEP);
             if (!after.equals(before.catalog())) {

@@ -6,15 +6,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.ChangeReport;
 import kontor.kernel.release.Inventory;
+import kontor.kernel.release.RowFill;
 import kontor.node.config.NodeConfig;
 import kontor.node.webhook.SubscriptionNames;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import kontor.store.spi.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +32,9 @@ final class Rollout {
     private static final int MAX_RUNS = 1_000;
 
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+
+    /** The time for running nodes to notice a migration, and to record the steps that are under way. */
+    private static final Duration NOTICE = Duration.ofSeconds(2);
 
     private final NodeConfig config;
     private final JournalStore store;
@@ -54,16 +60,20 @@ final class Rollout {
     }
 
     /**
-     * Refused with KON-1112, KON-1115, KON-1118, KON-1119 or KON-1141 before anything is changed.
+     * Refused with KON-1112, KON-1115, KON-1118, KON-1119 or KON-1141 before anything is changed. A migration that stops (KON-1119,
+     * KON-1176) has written only its own field.
      *
      * @param admit called before the store is changed, and again before the release is recorded; it may wait or refuse
      * @param pause called before the tables change
      */
     Result deploy(Candidate candidate, Runnable admit, Runnable pause) {
         while (true) {
-            var before = releases.read();
+            var before = MigrationLease.awaitFree(releases, Timing.SYSTEM);
             var catalog = before.catalog();
-            if (catalog.isNewest(candidate.id)) {
+            // The id of businesses without jars does not cover their migrations.
+            if (catalog.isNewest(candidate.id)
+                    && releases.model(candidate.id, candidate.code, catalog).nouns().stream()
+                            .noneMatch(catalog::lacksMigrationOf)) {
                 var same = redeploy(candidate, catalog);
                 resources.start(candidate.code, same.model());
                 if (!isAdmitted(admit, before)) {
@@ -93,12 +103,51 @@ final class Rollout {
                     .forEach(noun ->
                             await(store.rebuild(noun, rows -> progress(rows + " rows of " + noun + " rebuilt"))));
             catalog.newest().ifPresent(last -> store.refill(last.deployedAt()));
-            admit.run();
-            var next = catalog.with(release.deployed(model.lineage(), PekkoNode.CLOCK.instant()), report.lines());
-            if (releases.replace(before, next)) {
-                return new Result(releases.model(candidate.id, candidate.code, next), next, report);
+            try (var lease = new MigrationLease(releases, before, Timing.SYSTEM)) {
+                if (!migrate(model, check.data().migrating(), catalog, lease)) {
+                    continue;
+                }
+                admit.run();
+                var next = catalog.with(release.deployed(model.lineage(), PekkoNode.CLOCK.instant()), report.lines())
+                        .migratedBy(model);
+                if (lease.replace(next)) {
+                    return new Result(releases.model(candidate.id, candidate.code, next), next, report);
+                }
             }
         }
+    }
+
+    /** Fills the rows of these nouns. Returns false if another node has changed the catalog first. */
+    private boolean migrate(Model model, List<NounModel> nouns, Catalog catalog, MigrationLease lease) {
+        if (nouns.isEmpty()) {
+            return true;
+        }
+        if (store.shared() && !lease.take()) {
+            return false;
+        }
+        if (inventory.isLive()) {
+            long since = System.nanoTime();
+            while (System.nanoTime() - since < NOTICE.toNanos()) {
+                Timing.SYSTEM.pause(NOTICE.dividedBy(10));
+            }
+            await(store.settled());
+        }
+        var fill = new RowFill(model, store, config.node().shards(), store::own, catalog, PekkoNode.CLOCK::instant);
+        // The shards of a single node have one epoch, so they are not fenced.
+        if (inventory.isLive() && !store.shared() && nouns.stream().anyMatch(fill::hasUndecided)) {
+            throw new KontorException(
+                    Code.MIGRATION_INTERRUPTED,
+                    "a transaction is under way on rows that a migration must fill; deploy again, or restart the node with the release");
+        }
+        for (var noun : nouns) {
+            LOG.info("the rows of {} are being filled", noun.name());
+            fill.all(noun, rows -> {
+                lease.renew();
+                progress(rows + " rows of " + noun.name() + " filled");
+            });
+            LOG.info("the rows of {} are filled", noun.name());
+        }
+        return true;
     }
 
     /** Returns false if another node has deployed during the wait, so that the checks must be repeated. */

@@ -22,16 +22,21 @@ import java.util.stream.Stream;
 import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Fills;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.UnreadableRows;
 import kontor.kernel.port.Store;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Past;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.testkit.memory.Origin;
 import org.jspecify.annotations.Nullable;
 
@@ -115,8 +120,23 @@ final class StartingRows implements Origin {
                         entity.createdAt(),
                         entity.updatedAt(),
                         entity.deleted(),
-                        Entities.normal(noun, entity.state()),
+                        entity.deleted() ? Entities.normal(noun, entity.state()) : migrated(noun, entity.state()),
                         entity.hash());
+    }
+
+    private static ObjectNode migrated(NounModel noun, ObjectNode stored) {
+        var row = Entities.normal(noun, stored);
+        try {
+            return Fills.filled(noun, row, field -> Fills.lacks(stored, field));
+        } catch (FieldMigration.Failure e) {
+            if (UnreadableRows.lacksPerson(noun.shape(), row)) {
+                return row;
+            }
+            throw new KontorException(
+                    Code.UNREADABLE_ROWS,
+                    noun.name() + " '" + row.path("id").asText() + "': " + e.getMessage() + "; correct it, or the row",
+                    e);
+        }
     }
 
     private NounModel noun(String name) {

@@ -260,6 +260,11 @@ final class KeyCache implements AutoCloseable {
         return forgotten.contains(name) || (!cache.containsKey(name) && stored().isDestroyed(name));
     }
 
+    /** Like {@link #isForgotten}, from the registry alone, which is cheap enough for every row of a table. */
+    boolean isKnownAsForgotten(String name) {
+        return forgotten.contains(name);
+    }
+
     /** Destroys a person's key and the keys of their messages. When this returns, no node uses them. */
     void forget(String name) {
         // Before the record, which would hide a person whose key then stays.

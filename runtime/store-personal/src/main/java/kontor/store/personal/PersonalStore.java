@@ -369,7 +369,7 @@ public final class PersonalStore extends ForwardingStore {
 
     @Override
     public CompletionStage<Page<JsonNode>> storedRows(String noun, @Nullable String cursor) {
-        return page(inner.storedRows(noun, cursor), Unsealer::json);
+        return page(inner.storedRows(noun, cursor), (unsealer, row) -> unsealer.storedRow(noun, row));
     }
 
     // --- unique values

@@ -17,10 +17,12 @@ import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Erased;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PersonalData;
+import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -105,6 +107,24 @@ final class Unsealer {
 
     EntityRow row(@Nullable NounModel noun, EntityRow stored) {
         return new EntityRow(stored.id(), entity(noun, stored.entity()));
+    }
+
+    /** Decrypts a row without its noun, and marks what was erased, because that cannot be told from a value that was never set. */
+    JsonNode storedRow(String table, JsonNode stored) {
+        var row = Json.object();
+        for (var member : stored.properties()) {
+            int before = erased;
+            row.set(member.getKey(), json(member.getValue()));
+            if (erased > before) {
+                row.withArrayProperty(Erased.FIELDS).add(member.getKey());
+            }
+        }
+        var person = Persons.of(table, stored.path("id").asText());
+        if (seals.keys().isKnownAsForgotten(person)
+                && seals.keys().isForgotten(seals.keys().spent().currentKey(person))) {
+            row.withArrayProperty(Erased.FIELDS).add("id");
+        }
+        return row;
     }
 
     EntityEvent event(@Nullable NounModel noun, EntityEvent stored) {

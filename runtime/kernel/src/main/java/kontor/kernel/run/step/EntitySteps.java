@@ -222,6 +222,10 @@ public final class EntitySteps {
         if (steps.isOldRelease()) {
             request = request.to(steps.newest(noun));
             steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
+            var gaps = CommandTranslation.gapsIfNew(noun, request.noun(), request.command());
+            if (!gaps.isEmpty() && !steps.current(noun, id).exists()) {
+                steps.requireReadable(noun.name(), gaps);
+            }
         }
         return request;
     }

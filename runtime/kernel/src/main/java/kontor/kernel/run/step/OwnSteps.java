@@ -109,7 +109,7 @@ public final class OwnSteps {
             return null;
         }
         var shape = new ResultShape(type);
-        var translated = shape.translated(value);
+        var translated = shape.translated(value, steps.code());
         journal.requireComplete(() -> shape.lacking(translated));
         try {
             return ResultChanges.read(value, translated, type, journal);

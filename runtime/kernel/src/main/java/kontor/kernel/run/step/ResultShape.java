@@ -2,6 +2,8 @@ package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
+import kontor.kernel.model.Migrations;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
@@ -36,6 +38,12 @@ public final class ResultShape {
     /** Returns a recorded result in today's names, with today's defaults. */
     JsonNode translated(JsonNode value) {
         return Translation.value(shape, value);
+    }
+
+    /** Also adds what the migrations of a model compute for the entities in it. */
+    JsonNode translated(JsonNode value, Model code) {
+        return Translation.value(
+                code.lineage().parts().isEmpty() ? shape : Migrations.within(shape, code::noun), value);
     }
 
     /** Returns the path of a required component that a result was recorded without; null if there is none. */

@@ -1,0 +1,82 @@
+package kontor.kernel.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Fills;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Erased;
+import kontor.kernel.model.FieldMigration;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape.FieldShape;
+
+/** Tries the migrations of a noun on its stored rows, without writing. */
+final class MigrationCheck {
+    private final NounModel noun;
+    private final Catalog catalog;
+    private final ErasedFields erased;
+    private final boolean isPersonal;
+    private final List<FieldMigration> migrations;
+    private final Map<FieldMigration, Long> filled = new LinkedHashMap<>();
+    private final Map<Fault, RowTally> faults = new LinkedHashMap<>();
+    private final Map<UniqueValues.Value, String> holders = new HashMap<>();
+
+    private record Fault(String field, String problem) {}
+
+    MigrationCheck(Model model, NounModel noun, Catalog catalog, ErasedFields erased) {
+        this.noun = noun;
+        this.catalog = catalog;
+        this.erased = erased;
+        this.isPersonal = model.personal().ofNoun(noun.name()) != null;
+        this.migrations = FieldMigration.all(noun.shape());
+    }
+
+    void add(JsonNode stored) {
+        if (migrations.isEmpty()) {
+            return;
+        }
+        var row = Entities.normal(noun, (ObjectNode) stored);
+        try {
+            var values = Fills.values(
+                    noun, row, field -> isDue(stored, field), field -> erased.isErased(noun, stored, field));
+            migrations.stream().filter(one -> values.has(one.field())).forEach(one -> filled.merge(one, 1L, Long::sum));
+            requireUnique(row.setAll(values));
+        } catch (FieldMigration.Failure e) {
+            var advice = stored.has(Erased.FIELDS)
+                    ? " for erased persons: let it accept null for personal values, or make the field @Nullable"
+                    : ": correct it, or the rows";
+            faults.computeIfAbsent(new Fault(e.field(), e.getMessage() + advice), _ -> new RowTally())
+                    .add(stored, isPersonal ? "" : e.detail());
+        }
+    }
+
+    // Once the migration has been deployed, only the history tells whether the null of an optional field was written.
+    private boolean isDue(JsonNode stored, FieldShape field) {
+        return field.names().stream().noneMatch(stored::hasNonNull)
+                && (field.required() || catalog.lastMigration(noun, field) < 0);
+    }
+
+    private void requireUnique(ObjectNode row) {
+        for (var value : UniqueValues.held(noun, new EntityState(1, null, null, false, row, ""))) {
+            if (FieldMigration.of(noun.field(value.field())) instanceof FieldMigration migration
+                    && holders.putIfAbsent(value, row.path("id").asText()) instanceof String other) {
+                throw new FieldMigration.Failure(
+                        migration, "gives several rows the same unique value", "as '" + other + "'");
+            }
+        }
+    }
+
+    void report(List<ChangeReport.Data> problems, List<String> notes) {
+        filled.forEach((migration, rows) -> notes.add(
+                new ChangeReport.Data(noun.name(), migration.field(), "is filled by " + migration.name(), rows, false)
+                        .line()));
+        faults.forEach((fault, rows) -> problems.add(
+                new ChangeReport.Data(noun.name(), fault.field(), fault.problem() + rows.names(), rows.count(), true)));
+    }
+}

@@ -1,0 +1,323 @@
+package kontor.kernel.release;
+
+import static kontor.kernel.port.Futures.await;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.entity.Fills;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.flow.FlowRow;
+import kontor.kernel.flow.TransactionRow;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.LogicalClock;
+import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.FieldMigration;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Store;
+import kontor.kernel.run.replay.Excerpts;
+import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
+
+/**
+ * Writes the values of a release's migrations into the stored rows; see docs/internals/migrations.md. The store must have adopted the
+ * model, and nothing else may write the rows meanwhile. It can be repeated after a crash. All calls block.
+ */
+@ApiStatus.Internal
+public final class RowFill {
+    /** In the key of a migration's event this stands for the run, and the number of its deployment for the step. */
+    private static final String RUN = "migration";
+
+    private final Model model;
+    private final Store store;
+    private final IntFunction<CompletionStage<Long>> owner;
+    private final Catalog catalog;
+    private final Supplier<Instant> clock;
+    private final LogicalClock stamps = new LogicalClock();
+    private final long[] epochs;
+    private final Map<String, TransactionRow.Reservation> reservations = new HashMap<>();
+    private final Set<String> committed = new HashSet<>();
+
+    /**
+     * Takes all shards, and reads their transactions.
+     *
+     * @param owner claims a shard and returns its epoch, as {@link Store#own} does
+     * @param catalog the releases before this deployment
+     */
+    public RowFill(
+            Model model,
+            Store store,
+            int shards,
+            IntFunction<CompletionStage<Long>> owner,
+            Catalog catalog,
+            Supplier<Instant> clock) {
+        this.owner = owner;
+        this.model = model;
+        this.store = store;
+        this.catalog = catalog;
+        this.clock = clock;
+        this.epochs = new long[shards];
+        await(Parallel.each(IntStream.range(0, shards).boxed().toList(), Parallel.GENTLY, this::own));
+        await(stamps.resume(store));
+        for (int shard = 0; shard < shards; shard++) {
+            await(store.shard(shard, Instant.EPOCH)).flow().forEach(this::note);
+        }
+    }
+
+    private CompletionStage<Void> own(int shard) {
+        return owner.apply(shard).thenAccept(epoch -> epochs[shard] = epoch);
+    }
+
+    private void note(FlowRow row) {
+        switch (row) {
+            case TransactionRow.Reservation reservation -> reservations.put(reservation.name(), reservation);
+            case TransactionRow.Decision decision -> committed.add(decision.transaction());
+            case TransactionRow.Committing(var signal) -> committed.add(signal.transaction());
+            default -> {
+                // Flow control writes no entity.
+            }
+        }
+    }
+
+    /** Whether a transaction without a decision has reserved an entity of a noun. It can still commit if its shard goes on running. */
+    public boolean hasUndecided(NounModel noun) {
+        return reservations.values().stream()
+                .anyMatch(
+                        one -> one.entity().noun().equals(noun.firstName()) && !committed.contains(one.transaction()));
+    }
+
+    /** Fills all rows of a noun, and reports the number of rows read after each page. Refused with KON-1119. */
+    public void all(NounModel noun, LongConsumer progress) {
+        // These rows are filled when their transaction is applied, which cannot be refused.
+        for (var reservation : reservations.values()) {
+            var planned =
+                    reservation.change() == null ? null : reservation.change().state();
+            if (planned != null
+                    && committed.contains(reservation.transaction())
+                    && reservation.entity().noun().equals(noun.firstName())) {
+                var _ = values(noun, planned, field -> Fills.lacks(planned, field));
+            }
+        }
+        long read = 0;
+        String cursor = null;
+        while (true) {
+            var page = await(store.rows(noun.name(), Filter.EVERY, List.of(), Parallel.PAGE, cursor));
+            if (fill(noun, page.items())) {
+                read += page.items().size();
+                cursor = page.cursor();
+                progress.accept(read);
+                if (cursor == null) {
+                    return;
+                }
+            } else {
+                // The caller can stop here, before any shard is taken again.
+                progress.accept(read);
+                await(Parallel.each(
+                        IntStream.range(0, epochs.length).boxed().toList(),
+                        Parallel.GENTLY,
+                        shard -> store.stillOwns(shard, epochs[shard])
+                                .thenCompose(owns -> owns ? CompletableFuture.allOf() : own(shard))));
+            }
+        }
+    }
+
+    /** Fills some rows. Returns false if a previous owner has claimed its shard again, so that they must be read again. */
+    public boolean fill(NounModel noun, List<Store.EntityRow> rows) {
+        var histories = await(Parallel.all(rows, Parallel.GENTLY, row -> new History(noun, row).read(0)));
+        var writes = new LinkedHashMap<String, Stored>();
+        histories.stream()
+                .filter(one -> !isCommitting(noun, one.row))
+                .map(this::plan)
+                .flatMap(Optional::stream)
+                .forEach(write -> writes.put(write.id(), write));
+        claim(noun, writes);
+        var failures = await(Parallel.all(
+                        writes.values(),
+                        Parallel.PAGE,
+                        write -> store.write(write)
+                                .handle((_, failure) ->
+                                        Optional.ofNullable(failure).map(Futures::cause))))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+        for (var failure : failures) {
+            if (!(failure instanceof KontorException refusal && Code.FENCED.is(refusal.code()))) {
+                throw new KontorException(
+                        Code.MIGRATION_INTERRUPTED,
+                        "a row of " + noun.name() + " could not be filled: " + failure + ". Deploy the release again",
+                        failure);
+            }
+        }
+        return failures.isEmpty();
+    }
+
+    private boolean isCommitting(NounModel noun, Store.EntityRow row) {
+        var reservation = reservations.get(TransactionRow.Reservation.nameOf(noun.firstName(), row.id()));
+        return reservation != null
+                && reservation.change() != null
+                && committed.contains(reservation.transaction())
+                && reservation.entity().version() == row.entity().version();
+    }
+
+    private Optional<Stored> plan(History history) {
+        var noun = history.noun;
+        var id = history.row.id();
+        var state = Objects.requireNonNull(history.row.entity().state());
+        var values = values(noun, state, field -> !history.settled.contains(field.name()));
+        values.properties()
+                .removeIf(one -> history.written.contains(one.getKey())
+                        && Equivalence.test(one.getValue(), state.path(one.getKey())));
+        if (values.isEmpty()) {
+            return Optional.empty();
+        }
+        var names = FieldMigration.all(noun.shape()).stream()
+                .filter(one -> values.has(one.field()))
+                .map(FieldMigration::name)
+                .collect(Collectors.joining(", "));
+        var asked = new Entities.Asked(
+                new StepKey(RUN, Math.toIntExact(catalog.deployments() + 1), Ids.hash(names)),
+                new Cause(null, null, null, names, null, RUN),
+                clock.get());
+        int shard = Ids.shard(id, epochs.length);
+        if (new EntityWrites(model, stamps, shard, epochs[shard]).fill(noun, id, history.row.entity(), values, asked)
+                instanceof EntityWrites.Plan.Change(var write)) {
+            return Optional.of(write);
+        }
+        throw refusal(noun, id, "the migration " + names + " makes it larger than an entity may be");
+    }
+
+    private ObjectNode values(NounModel noun, ObjectNode stored, Predicate<FieldShape> isDue) {
+        var layout = model.personal().ofNoun(noun.name());
+        try {
+            return Fills.values(
+                    noun,
+                    Entities.normal(noun, stored),
+                    isDue,
+                    field -> layout != null
+                            && layout.personOf(field, stored) instanceof String person
+                            && await(store.isForgotten(person)));
+        } catch (FieldMigration.Failure e) {
+            throw refusal(
+                    noun,
+                    stored.path("id").asText(),
+                    e.getMessage()
+                            + (layout != null || e.detail().isEmpty() ? "" : " (" + Excerpts.brief(e.detail()) + ")"));
+        }
+    }
+
+    private void claim(NounModel noun, Map<String, Stored> writes) {
+        var claims = writes.values().stream()
+                .flatMap(write -> UniqueValues.held(noun, write.after()).stream()
+                        .filter(value -> write.event().change().has(value.field()))
+                        .map(value -> UniqueValues.claim(
+                                noun,
+                                write.id(),
+                                value,
+                                write.epoch(),
+                                write.event().version())))
+                .toList();
+        var owners = await(Parallel.all(claims, store::claim));
+        for (int i = 0; i < claims.size(); i++) {
+            var claim = claims.get(i);
+            for (var owner = owners.get(i); owner.isPresent(); owner = await(store.claim(claim))) {
+                var id = owner.get();
+                var write = writes.get(id);
+                var holder =
+                        write == null ? await(store.entity(noun.name(), id)).orElse(EntityState.NONE) : write.after();
+                if (UniqueValues.held(noun, holder).contains(new UniqueValues.Value(claim.field(), claim.value()))) {
+                    throw refusal(
+                            noun, claim.id(), "its " + claim.field() + " is unique, and '" + id + "' has the same");
+                }
+                await(store.release(new Store.Claim(claim.noun(), claim.field(), claim.value(), id, Long.MAX_VALUE)));
+            }
+        }
+    }
+
+    private static KontorException refusal(NounModel noun, String id, String problem) {
+        return new KontorException(
+                Code.UNREADABLE_ROWS,
+                noun.name() + " '" + id + "' cannot be filled, so the release was not deployed: " + problem
+                        + ". Correct the migration or the row");
+    }
+
+    /** What a row's events say about its fields. The row itself cannot tell a 0 or null that was written from one that was not. */
+    private final class History {
+        final NounModel noun;
+        final Store.EntityRow row;
+        final Set<String> written = new HashSet<>();
+
+        /** The fields whose values must stay. */
+        final Set<String> settled = new HashSet<>();
+
+        History(NounModel noun, Store.EntityRow row) {
+            this.noun = noun;
+            this.row = row;
+        }
+
+        CompletionStage<History> read(long after) {
+            return store.history(noun.name(), row.id(), after, Parallel.PAGE).thenCompose(events -> {
+                if (events.isEmpty()) {
+                    throw new KontorException(
+                            Code.STORE_FAILED,
+                            "the history of " + noun.name() + " '" + row.id()
+                                    + "' ends before its row; run ./kontor doctor");
+                }
+                events.forEach(this::add);
+                long last = events.getLast().version();
+                return last < row.entity().version() ? read(last) : CompletableFuture.completedStage(this);
+            });
+        }
+
+        private void add(EntityEvent event) {
+            if (event.kind() == EntityEvent.Kind.CREATED) {
+                written.clear();
+                settled.clear();
+            }
+            for (var member : event.change().properties()) {
+                var field = noun.shape().field(member.getKey());
+                if (field != null && FieldMigration.of(field) != null) {
+                    long deployed = catalog.lastMigration(noun, field);
+                    // No code has seen the value of a deployment that did not finish, and the row may have changed
+                    // since.
+                    boolean isDraft =
+                            event.key().run().equals(RUN) && event.key().step() > deployed;
+                    boolean isGap = member.getValue().isNull() && (field.required() || deployed < 0);
+                    written.add(field.name());
+                    if (isDraft || isGap) {
+                        settled.remove(field.name());
+                    } else {
+                        settled.add(field.name());
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package kontor.node.change;
+
+import static kontor.kernel.port.Futures.await;
+import static kontor.node.change.Operator.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+import kontor.kernel.entity.Decision;
+import kontor.kernel.entity.Entities;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Translation;
+import kontor.kernel.release.Catalog;
+import kontor.kernel.release.RowFill;
+import kontor.node.Businesses;
+import kontor.testkit.Rehearsal;
+import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.virtual.Chance;
+import kontor.testkit.virtual.VirtualNode;
+import kontor.testkit.virtual.Witness;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Migrations meet crashes, transactions and old messages, on a virtual node. */
+@Tag("slow")
+class RowFillTest {
+    private static final int SHARDS = VirtualNode.Shape.STANDARD.shards();
+
+    @TempDir
+    static Path folder;
+
+    private static Model first;
+    private static Model second;
+
+    private MemoryStore store = new MemoryStore(first, SHARDS);
+
+    @BeforeAll
+    static void compile() {
+        first = model(Lender.FIRST);
+        second = model(Lender.WIDE);
+    }
+
+    private static Model model(Sources sources) {
+        return Businesses.load(List.of(sources.jar(folder))).code().model();
+    }
+
+    private static NounModel loans(Model model) {
+        return Objects.requireNonNull(model.noun("Loan"));
+    }
+
+    private EntityState loan(String id) {
+        return await(store.entity("Loan", id)).orElse(EntityState.NONE);
+    }
+
+    private int number(String id, String field) {
+        return Json.of(loan(id).state()).get(field).asInt();
+    }
+
+    private void write(String id, EntityCommand command) {
+        var asked = new Entities.Asked(new StepKey("test", 0, ""), null, Rehearsal.START);
+        var done = (Decision.Happens) Entities.decide(loans(first), id, loan(id), command, asked);
+        await(store.write(
+                new Stored("Loan", id, Ids.shard(id, SHARDS), 1, done.event(), loan(id), done.after(), List.of())));
+    }
+
+    private void put(String id, int percent) {
+        write(id, new EntityCommand.Put(Json.object().put("id", id).put("percent", percent)));
+    }
+
+    private void fill(LongConsumer progress) {
+        store.adopt(second.nouns());
+        new RowFill(
+                        second,
+                        store,
+                        SHARDS,
+                        _ -> CompletableFuture.completedStage(1L),
+                        Catalog.EMPTY,
+                        () -> Rehearsal.START)
+                .all(loans(second), progress);
+    }
+
+    @Test
+    void aFillThatWasCutOffWritesEachRowOnceUnlessTheOldReleaseHasChangedIt() {
+        IntStream.range(100, 700).forEach(i -> put("l" + i, 5));
+        write("l300", new EntityCommand.Delete());
+        assertThatThrownBy(() -> fill(_ -> {
+                    throw new IllegalStateException("killed");
+                }))
+                .hasMessage("killed");
+        assertThat(List.of(loan("l100").version(), loan("l699").version())).containsExactly(2L, 1L);
+        store.adopt(first.nouns());
+        put("l101", 6);
+
+        fill(_ -> {});
+
+        assertThat(List.of(loan("l100").version(), loan("l699").version())).containsOnly(2L);
+        assertThat(number("l101", "basisPoints")).isEqualTo(600);
+        assertThat(await(store.verify(_ -> {}))).isEmpty();
+    }
+
+    @Test
+    void aShardThatItsPreviousOwnerClaimsAgainIsTakenBack() {
+        put("a", 5);
+        store.adopt(second.nouns());
+        var fill = new RowFill(second, store, SHARDS, store::own, Catalog.EMPTY, () -> Rehearsal.START);
+        await(store.own(Ids.shard("a", SHARDS)));
+
+        fill.all(loans(second), _ -> {});
+
+        assertThat(number("a", "basisPoints")).isEqualTo(500);
+    }
+
+    @Test
+    void aTransactionIsAppliedOnceWhereverTheFillMeetsIt() {
+        var versions = new HashSet<Long>();
+        boolean isOver = false;
+        for (int moment = 0; !isOver; moment++) {
+            store = new MemoryStore(first, SHARDS);
+            put("a", 5);
+            put("b", 5);
+            var node = new VirtualNode(
+                    VirtualNode.Shape.STANDARD,
+                    first,
+                    store,
+                    _ -> Json.object(),
+                    Chance.NONE,
+                    Witness.NONE,
+                    Rehearsal.START);
+            node.awaitIdle();
+            var raise = message("Loan.raised", "{'id':'a','other':'b'}");
+            node.submit(raise);
+            node.work(moment);
+            isOver = node.isIdle();
+
+            fill(_ -> {});
+            var next = node.successor(second, store);
+            next.awaitIdle();
+            next.submit(raise);
+            next.advance(Duration.ofMinutes(5));
+
+            assertThat(List.of(number("a", "percent"), number("b", "percent"))).containsOnly(6);
+            assertThat(number("a", "basisPoints")).isIn(500, 600).isEqualTo(number("b", "basisPoints"));
+            assertThat(await(store.verify(_ -> {}))).isEmpty();
+            versions.add(loan("b").version());
+        }
+        assertThat(versions)
+                .as("filled by the commit, and by an event of its own")
+                .containsOnly(2L, 3L);
+    }
+
+    private static Message message(String type, String data) {
+        return Admission.admit(
+                first, new Admission.Inbound("m", Message.EVENTS, type, null, Rehearsal.START, json(data), "", null));
+    }
+
+    @Test
+    void anOldMessageGetsTheValuesInTheRecordsThatItCarries() {
+        assertThat(second.translate(message("Loan.sold", "{'id':'s','loans':[{'id':'a','percent':2}]}"))
+                        .data()
+                        .at("/loans/0"))
+                .isEqualTo(json("{'id':'a','percent':2,'basisPoints':200,'code':'a200','band':null}"));
+    }
+
+    @Test
+    void aValueStaysAbsentIfTheFunctionWouldReadAnAbsentComponent() {
+        assertThat(Translation.value(loans(second).shape(), json("{'id':'a','basisPoints':1}")))
+                .isEqualTo(json("{'id':'a','basisPoints':1,'code':'a1'}"));
+        assertThat(Translation.value(loans(second).shape(), json("{'id':'a'}"))).isEqualTo(json("{'id':'a'}"));
+    }
+
+    @Test
+    void migrationsThatNeedEachOtherAreRefused() {
+        assertThatThrownBy(() -> model(Lender.WIDE.edit("loan.percent() * 100", "loan.code().length()")))
+                .asString()
+                .contains("KON-1175", "Lender.code reads Loan.basisPoints");
+    }
+}
