@@ -152,7 +152,7 @@ final class Playthrough {
         var state = (ObjectNode) fit.value();
         var id = state.path("id").asText();
         var asked = new Entities.Asked(new StepKey(GIVEN, given++, ""), null, node.now());
-        var decision = Entities.decide(noun, id, EntityState.NONE, new EntityCommand.Create(state), asked);
+        var decision = Entities.decide(noun, id, EntityState.NONE, new EntityCommand.Put(state), asked);
         if (decision instanceof Decision.Happens(var event, var after)) {
             var shard = Ids.shard(id, VirtualNode.Shape.STANDARD.shards());
             UniqueValues.held(noun, after)

@@ -22,7 +22,7 @@ public final class CommandTranslation {
     /** Translates a command for this noun. */
     public static EntityCommand to(NounModel noun, EntityCommand command) {
         return switch (command) {
-            case EntityCommand.Create(var state) -> new EntityCommand.Create(whole(noun, state));
+            case EntityCommand.Create(var state) -> new EntityCommand.Create(Entities.migrated(noun, state));
             case EntityCommand.Put(var state) -> put(noun, Translation.members(noun.shape(), state));
             case EntityCommand.Update(var changes, var create) ->
                 new EntityCommand.Update(changes(noun, changes), create);
@@ -38,21 +38,11 @@ public final class CommandTranslation {
         };
     }
 
-    /** A field that its migration has not filled stays absent, so that it is among the {@link #misfits}. */
-    private static ObjectNode whole(NounModel noun, ObjectNode state) {
-        var row = Entities.normal(noun, state);
-        noun.fields().stream()
-                .filter(field -> field.evolution().fill() != null && Fills.lacks(state, field))
-                .forEach(field -> row.remove(field.name()));
-        var filled = (ObjectNode) Translation.value(noun.shape(), row);
-        return filled.size() < noun.shape().fields().size() ? filled : Entities.normal(noun, filled);
-    }
-
     private static EntityCommand put(NounModel noun, ObjectNode state) {
         var given =
                 noun.fields().stream().filter(field -> state.has(field.name())).toList();
         if (given.size() == noun.fields().size()) {
-            return new EntityCommand.Put(whole(noun, state));
+            return new EntityCommand.Put(Entities.migrated(noun, state));
         }
         var changes = given.stream()
                 .map(field -> new FieldChange(field.name(), Change.Kind.SET, state.get(field.name())))

@@ -132,7 +132,34 @@ public final class Entities {
                     Code.ENTITY_EXISTS,
                     noun.name() + " '" + id + "' exists already; use another id, update, or upsert to make it equal");
         }
+        for (var field : noun.shape().fields()) {
+            if (field.evolution().fill() != null && Fills.lacks(fresh, field)) {
+                return createMigrated(noun, id, state, fresh, asked);
+            }
+        }
         return happens(Kind.CREATED, state, fresh, asked);
+    }
+
+    // A write that was accepted before a deployment may be carried out after it.
+    private static Decision createMigrated(NounModel noun, String id, EntityState state, ObjectNode old, Asked asked) {
+        var fresh = migrated(noun, old);
+        var gaps = Misfits.unreadable(noun.shape(), fresh);
+        return gaps.isEmpty()
+                ? happens(Kind.CREATED, state, fresh, asked)
+                : refused(
+                        Code.VALUE_MISFIT,
+                        noun.name() + " '" + id + "': " + gaps.getFirst().path() + " "
+                                + gaps.getFirst().problem());
+    }
+
+    /** Returns the normal form of an entity that another release writes. A field that its migration cannot fill stays absent. */
+    static ObjectNode migrated(NounModel noun, ObjectNode state) {
+        var row = normal(noun, state);
+        noun.fields().stream()
+                .filter(field -> field.evolution().fill() != null && Fills.lacks(state, field))
+                .forEach(field -> row.remove(field.name()));
+        var filled = (ObjectNode) Translation.value(noun.shape(), row);
+        return filled.size() < noun.shape().fields().size() ? filled : normal(noun, filled);
     }
 
     private static Decision missing(NounModel noun, String id, EntityState state) {

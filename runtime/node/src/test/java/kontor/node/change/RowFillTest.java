@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Migrations meet crashes, transactions and old messages, on a virtual node. */
 @Tag("slow")
+@SuppressWarnings("NullAway.Init") // Set before the tests.
 class RowFillTest {
     private static final int SHARDS = VirtualNode.Shape.STANDARD.shards();
 
@@ -74,15 +75,15 @@ class RowFillTest {
         return Json.of(loan(id).state()).get(field).asInt();
     }
 
-    private void write(String id, EntityCommand command) {
+    private void write(Model model, String id, EntityCommand command) {
         var asked = new Entities.Asked(new StepKey("test", 0, ""), null, Rehearsal.START);
-        var done = (Decision.Happens) Entities.decide(loans(first), id, loan(id), command, asked);
+        var done = (Decision.Happens) Entities.decide(loans(model), id, loan(id), command, asked);
         await(store.write(
                 new Stored("Loan", id, Ids.shard(id, SHARDS), 1, done.event(), loan(id), done.after(), List.of())));
     }
 
     private void put(String id, int percent) {
-        write(id, new EntityCommand.Put(Json.object().put("id", id).put("percent", percent)));
+        write(first, id, new EntityCommand.Put(Json.object().put("id", id).put("percent", percent)));
     }
 
     private void fill(LongConsumer progress) {
@@ -100,7 +101,7 @@ class RowFillTest {
     @Test
     void aFillThatWasCutOffWritesEachRowOnceUnlessTheOldReleaseHasChangedIt() {
         IntStream.range(100, 700).forEach(i -> put("l" + i, 5));
-        write("l300", new EntityCommand.Delete());
+        write(first, "l300", new EntityCommand.Delete());
         assertThatThrownBy(() -> fill(_ -> {
                     throw new IllegalStateException("killed");
                 }))
@@ -166,6 +167,14 @@ class RowFillTest {
                 .containsOnly(2L, 3L);
     }
 
+    @Test
+    void aCreateThatWasAcceptedBeforeTheDeploymentIsFilled() {
+        fill(_ -> {});
+        write(second, "a", new EntityCommand.Create(Json.object().put("id", "a").put("percent", 2)));
+
+        assertThat(number("a", "basisPoints")).isEqualTo(200);
+    }
+
     private static Message message(String type, String data) {
         return Admission.admit(
                 first, new Admission.Inbound("m", Message.EVENTS, type, null, Rehearsal.START, json(data), "", null));
@@ -184,6 +193,17 @@ class RowFillTest {
         assertThat(Translation.value(loans(second).shape(), json("{'id':'a','basisPoints':1}")))
                 .isEqualTo(json("{'id':'a','basisPoints':1,'code':'a1'}"));
         assertThat(Translation.value(loans(second).shape(), json("{'id':'a'}"))).isEqualTo(json("{'id':'a'}"));
+    }
+
+    @Test
+    void aConstructorMayInsistOnTheNewComponent() {
+        var strict = model(Lender.SECOND.edit(
+                "/*fields*/) {", ") { public Loan { if (basisPoints < 50) throw new IllegalArgumentException(); }"));
+
+        assertThat(Translation.value(loans(strict).shape(), json("{'id':'a','percent':2}"))
+                        .path("basisPoints")
+                        .asInt())
+                .isEqualTo(200);
     }
 
     @Test
