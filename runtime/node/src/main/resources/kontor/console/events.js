@@ -160,7 +160,7 @@ export function Cause({ cause }) {
     "span",
     null,
     cause.event ? h("a", { href: link.event(cause.event) }, cause.type || cause.event) : cause.type,
-    cause.run ? [" → ", h("a", { href: link.run(cause.run) }, cause.rule || cause.run), cause.step === null || cause.step === undefined ? null : ` step ${cause.step}`] : null,
+    cause.run ? [" → ", h("a", { href: link.run(cause.run) }, cause.rule || cause.run), cause.step === null || cause.step === undefined ? null : ` step ${cause.step}`] : cause.rule ? ` ${cause.rule}` : null,
     cause.by ? ` by ${cause.by}` : null,
   );
 }

@@ -129,6 +129,7 @@ final class Playthrough {
                             _ -> CompletableFuture.completedStage(1L),
                             Catalog.EMPTY,
                             node::now)
+                    .begin()
                     .fill(noun, List.of(new Store.EntityRow(id, before)));
         } catch (KontorException e) {
             throw new AssertionError(e.getMessage(), e);

@@ -136,9 +136,9 @@ class MigrationsTest {
             }
             try (var joined = second.get()) {
                 assertFilled(joined.operator(), runs);
-                assertThat(bank.count("Loan", "{'basisPoints':200}"))
-                        .isPositive()
-                        .isEqualTo(bank.count("Loan", "{'percent':2}"));
+                assertThat(bank.count("Loan", "{'basisPoints':200}")).isPositive();
+                assertThat(bank.count("Loan", "{'percent':2,'basisPoints':{'$ne':200}}"))
+                        .isZero();
             }
         }
     }

@@ -67,7 +67,7 @@ public final class RowFill {
     private final Set<String> committed = new HashSet<>();
 
     /**
-     * Takes all shards, and reads their transactions.
+     * Prepares a fill.
      *
      * @param owner claims a shard and returns its epoch, as {@link Store#own} does
      * @param catalog the releases before this deployment
@@ -85,11 +85,25 @@ public final class RowFill {
         this.catalog = catalog;
         this.clock = clock;
         this.epochs = new long[shards];
-        await(Parallel.each(IntStream.range(0, shards).boxed().toList(), Parallel.GENTLY, this::own));
+    }
+
+    /** Takes all shards and reads their transactions. Call it before any row is filled. */
+    public RowFill begin() {
+        await(Parallel.each(shards(), Parallel.GENTLY, this::own));
         await(stamps.resume(store));
-        for (int shard = 0; shard < shards; shard++) {
-            await(store.shard(shard, Instant.EPOCH)).flow().forEach(this::note);
-        }
+        await(Parallel.all(
+                        shards(),
+                        Parallel.GENTLY,
+                        shard -> store.shard(shard, Instant.EPOCH)
+                                .thenApply(snapshot -> snapshot.flow().stream()
+                                        .filter(TransactionRow.class::isInstance)
+                                        .toList())))
+                .forEach(rows -> rows.forEach(this::note));
+        return this;
+    }
+
+    private List<Integer> shards() {
+        return IntStream.range(0, epochs.length).boxed().toList();
     }
 
     private CompletionStage<Void> own(int shard) {
@@ -141,7 +155,7 @@ public final class RowFill {
                 // The caller can stop here, before any shard is taken again.
                 progress.accept(read);
                 await(Parallel.each(
-                        IntStream.range(0, epochs.length).boxed().toList(),
+                        shards(),
                         Parallel.GENTLY,
                         shard -> store.stillOwns(shard, epochs[shard])
                                 .thenCompose(owns -> owns ? CompletableFuture.allOf() : own(shard))));

@@ -132,7 +132,9 @@ final class Rollout {
             }
             await(store.settled());
         }
-        var fill = new RowFill(model, store, config.node().shards(), store::own, catalog, PekkoNode.CLOCK::instant);
+        var fill = new RowFill(model, store, config.node().shards(), store::own, catalog, PekkoNode.CLOCK::instant)
+                .begin();
+        lease.renew();
         // The shards of a single node have one epoch, so they are not fenced.
         if (inventory.isLive() && !store.shared() && nouns.stream().anyMatch(fill::hasUndecided)) {
             throw new KontorException(

@@ -95,6 +95,7 @@ class RowFillTest {
                         _ -> CompletableFuture.completedStage(1L),
                         Catalog.EMPTY,
                         () -> Rehearsal.START)
+                .begin()
                 .all(loans(second), progress);
     }
 
@@ -121,7 +122,7 @@ class RowFillTest {
     void aShardThatItsPreviousOwnerClaimsAgainIsTakenBack() {
         put("a", 5);
         store.adopt(second.nouns());
-        var fill = new RowFill(second, store, SHARDS, store::own, Catalog.EMPTY, () -> Rehearsal.START);
+        var fill = new RowFill(second, store, SHARDS, store::own, Catalog.EMPTY, () -> Rehearsal.START).begin();
         await(store.own(Ids.shard("a", SHARDS)));
 
         fill.all(loans(second), _ -> {});
