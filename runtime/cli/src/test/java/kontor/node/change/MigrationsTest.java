@@ -1,6 +1,7 @@
 package kontor.node.change;
 
 import static kontor.node.change.Operator.json;
+import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -153,6 +154,38 @@ class MigrationsTest {
             var runs = populate(stage.operator());
             stage.deploy(jar(Lender.WIDE));
             assertFilled(stage.operator(), runs);
+        }
+    }
+
+    @Test
+    void aLoopIsMovedByHandWithTheValueInItsPayloadItsReadsAndItsResults() throws Exception {
+        var loop = """
+                final Rule bill = on($.Loan.created, loan -> {
+                    var copy = step("copy", Loan.class, key -> loan);
+                    for (int month = 0; month < 2; month++) {
+                        var now = db.get($.Loan, loan.id());
+                        send($.Email.send, Mail.text("a@example.com", "Intrest", "Due"));
+                        sleep(days(30));
+                        db.create($.Charge, new Charge("m" + month, rateOf(loan) + rateOf(now) + rateOf(copy)));
+                    }
+                });""";
+        try (var stage = start("one", Lender.FIRST.edit("/*migrations*/", loop), "")) {
+            var bank = stage.operator();
+            bank.write("POST", "/db/Loan", "{'id':'a','percent':9}");
+            var run = Operator.await(
+                    () -> bank.get("/runs?rule=Lender.bill&state=sleeping")
+                            .at("/items/0/id")
+                            .asText(),
+                    id -> !id.isEmpty());
+            stage.deploy(Lender.SECOND.edit("/*migrations*/", loop.replace("Intrest", "Interest")));
+
+            var moved = kontor("retry", run, "--newest", "--url", bank.url());
+            assertThat(moved.exit()).as(moved.err()).isZero();
+            bank.awaitState(run, "sleeping");
+            bank.wake(run);
+
+            Operator.await(() -> bank.count("Charge", "{}"), count -> count > 0);
+            assertThat(state(bank, "Charge/m0").get("value").asInt()).isEqualTo(2700);
         }
     }
 

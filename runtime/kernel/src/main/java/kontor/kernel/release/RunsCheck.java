@@ -98,7 +98,9 @@ final class RunsCheck {
             var sent = own.verbs().get(word);
             var missing = verb == null || sent == null || own.awaited().contains(word)
                     ? List.of()
-                    : newlyRequired(verb.shape(), sent);
+                    : newlyRequired(verb.shape(), sent).stream()
+                            .filter(name -> FieldMigration.of(verb.shape().field(name)) == null)
+                            .toList();
             if (!missing.isEmpty()) {
                 return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
             }
@@ -131,7 +133,7 @@ final class RunsCheck {
                 .toList();
         return Misfits.unreadable(record, Json.object()).stream()
                 .map(Misfits.Misfit::path)
-                .filter(name -> !had.contains(name) && FieldMigration.of(record.field(name)) == null)
+                .filter(name -> !had.contains(name))
                 .toList();
     }
 }
