@@ -91,17 +91,14 @@ public final class BusinessCode {
                         .map(Class::getClassLoader)
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
-        var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll);
-        var authors = businesses.stream()
-                .filter(type -> type != BuiltIn.class)
-                .map(DataUse::nameOf)
-                .toList();
+var index = index(businesses, classes);
+ var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.reads(one, index));
         this.analysis = new Analysis(
                 indexes,
                 businesses,
                 classes,
                 resources,
-                new DataScan(built, facts, wires, new ClassIndex(new ClassFiles(classes), authors), own, resources),
+                new DataScan(built, facts, wires, index, own, resources),
                 needs,
                 WaitScan.awaited(own, wires),
                 facts.undos().rulesWithoutUndo(own));
@@ -130,13 +127,18 @@ public final class BusinessCode {
                     bodies.add(body);
                     return facts.fingerprints().getOrDefault(body, "");
                 },
-                resources::putAll);
+                resources::putAll,
+                one -> MigrationScan.reads(one, index(analysis.businesses(), analysis.classes())));
         return bodies.equals(facts.fingerprints().keySet())
                 ? new BusinessCode(this, built, resources)
                 : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes(), analysis.resources());
     }
 
-    private static Class<?> vocabulary(Index index) {
+    private static ClassIndex index(Collection<? extends Class<? extends Business>> businesses, Function<String, byte @Nullable []> classes) {
+ return new ClassIndex(new ClassFiles(classes), businesses.stream().filter(type -> type != BuiltIn.class).map(DataUse::nameOf).toList());
+ }
+
+ private static Class<?> vocabulary(Index index) {
         var name = index.getClass().getPackageName() + ".$";
         try {
             return Class.forName(name, true, index.getClass().getClassLoader());

@@ -34,7 +34,7 @@ public record DataUse(
             new DataUse(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     /** A component at a dotted path, which passes through lists and maps. One that is not read is only written or compared in the store. */
-    public record Component(String path, Class<?> owner, FieldShape field, boolean isRead) {}
+    public record Component(String path, Shape.Struct owner, FieldShape field, boolean isRead) {}
 
     public static String nameOf(Class<?> type) {
         return type.getName().replace('.', '/');
@@ -63,7 +63,7 @@ public record DataUse(
             boolean isMailed = (inMailed || mailed.contains(owner)) && templateWords.contains(field.name());
             boolean isRead = isWhole || isMailed || read.contains(name);
             if (isRead || named.contains(name) || made.contains(owner)) {
-                found.add(new Component(prefix + field.name(), record.type(), field, isRead));
+                found.add(new Component(prefix + field.name(), record, field, isRead));
                 collect(field.shape(), prefix + field.name() + ".", isWhole, isMailed, found);
             }
         }

@@ -67,18 +67,14 @@ public final class InventedValues {
             return Kind.ABSENT;
         }
         if (value.isNull()) {
-            return field.required() && !mayBeErased(component) ? Kind.NULL : null;
+            return field.required() && !component.owner().isPersonal(field) ? Kind.NULL : null;
         }
         return elements(field.shape(), value).allMatch(one -> holds(DataUse.element(field.shape()), one))
                 ? null
                 : Kind.ALTERED;
     }
 
-    private static boolean mayBeErased(DataUse.Component component) {
-        return Stream.of(component.owner().getRecordComponents())
-                .anyMatch(one ->
-                        one.getName().equals(component.field().name()) && one.isAnnotationPresent(Personal.class));
-    }
+    
 
     // Any other value that does not fit cannot be read at all.
     private static boolean holds(Shape shape, JsonNode value) {

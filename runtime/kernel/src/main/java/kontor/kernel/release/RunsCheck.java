@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
@@ -98,7 +99,9 @@ final class RunsCheck {
             var sent = own.verbs().get(word);
             var missing = verb == null || sent == null || own.awaited().contains(word)
                     ? List.of()
-                    : newlyRequired(verb.shape(), sent);
+                    : newlyRequired(verb.shape(), sent).stream()
+                            .filter(name -> FieldMigration.of(verb.shape().field(name)) == null)
+                            .toList();
             if (!missing.isEmpty()) {
                 return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
             }

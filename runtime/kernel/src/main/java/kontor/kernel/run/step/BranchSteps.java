@@ -67,7 +67,7 @@ public final class BranchSteps {
             return null;
         }
         var value = result.path(Branches.VALUE);
-        var translated = form.hasChanged() ? BranchValues.translated(value, type, journal) : value;
+        var translated = form.hasChanged() ? BranchValues.translated(value, type, steps) : value;
 journal.lostSecrets().recorded(type, translated);
 return ResultChanges.read(value, translated, type, steps);
     }

@@ -1,5 +1,6 @@
 package kontor.kernel.run.step;
 
+import kontor.kernel.run.replay.Steps;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -45,9 +46,9 @@ final class BranchValues {
     }
 
     /** Returns a result of an earlier release in the names of a class. Code on trial must find all that it requires. */
-    static JsonNode translated(JsonNode value, Class<?> type, RunJournal journal) {
+    static JsonNode translated(JsonNode value, Class<?> type, Steps steps) { var journal = steps.journal();
         var shape = new ResultShape(type);
-        var own = shape.translated(value);
+        var own = shape.translated(value, steps.code());
         var lacking = shape.lacking(own);
         if (lacking != null) {
             journal.differs("the result of a branch before step " + journal.next() + " has no '" + lacking + "'");
