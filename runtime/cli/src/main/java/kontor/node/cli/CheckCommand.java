@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Check whether new business jars are compatible with the open runs and the stored data. Nothing is changed.",
             "",
-            "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, a class is missing, or data would be lost."
+            "Queries a running node, or reads the store with --data or --conf. Exits with 1 if a run would be blocked, a wait could never match, a class is missing, a pending message or a row does not fit, or data would be lost."
         },
         footer = {
             "",
@@ -46,7 +46,8 @@ final class CheckCommand extends NodeCommand {
             names = "--dropping",
             paramLabel = "NOUN[.FIELD]",
             split = ",",
-            description = "A field or noun that is removed on purpose, together with its values.")
+            description =
+                    "A field, noun or verb whose DATA or MESSAGES line you accept, such as a field that is removed on purpose.")
     private List<String> dropping = new ArrayList<>();
 
     @Option(
@@ -102,7 +103,7 @@ final class CheckCommand extends NodeCommand {
 
     private static String verdict(ChangeReport report, boolean safe) {
         if (!safe) {
-            return " is not safe: see the lines in capitals; --dropping accepts those of DATA";
+            return " is not safe: see the lines in capitals; --dropping accepts those of DATA and MESSAGES";
         }
         return report.runs().stream().allMatch(runs -> runs.untried() == 0)
                 ? " can be deployed"

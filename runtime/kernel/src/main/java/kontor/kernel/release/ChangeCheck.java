@@ -21,6 +21,7 @@ public final class ChangeCheck {
     private final Inventory store;
     private final Consumer<String> progress;
     private final DataCheck data;
+    private final MessagesCheck messages;
     private final ChangeReport report;
 
     /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
@@ -50,6 +51,7 @@ public final class ChangeCheck {
         this.progress = progress;
         this.model = code.model().in(store.catalog().deploymentOf(release, store::manifest));
         this.data = new DataCheck(model, store, progress);
+        this.messages = new MessagesCheck(model);
         this.report = new ChangeReport(
                 release, new ArrayList<>(), data.problems(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         code.futileWaits()
@@ -63,6 +65,9 @@ public final class ChangeCheck {
                 replay(rule, open, mostRuns, replay);
             }
         });
+        progress.accept("delayed messages");
+        store.delayed().forEach(messages::countDelayed);
+        messages.addTo(report);
     }
 
     public ChangeReport report() {
@@ -76,6 +81,7 @@ public final class ChangeCheck {
     private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
         var check = new RunsCheck(model, store, rule);
         store.runs(rule).limit(most).forEach(run -> {
+            messages.countIfQueued(run);
             try {
                 check.count(
                         run,
@@ -128,7 +134,7 @@ public final class ChangeCheck {
                 RunsCheck.newlyRequired(verb.shape(), fields)
                         .forEach(field -> report.notes()
                                 .add(verb.name() + " now requires " + field
-                                        + ": without a @Default, callers are refused and delayed messages have null"));
+                                        + ": without a @Default, callers are refused and delayed messages fail"));
             }
         });
         after.rules().forEach((name, rule) -> {

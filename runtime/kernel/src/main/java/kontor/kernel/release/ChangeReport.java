@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import kontor.kernel.policy.Opening;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes the other changes
  * @param opens what callers may do under its policies, and could not before
  * @param closes what they can no longer do
+ * @param messages the delayed and queued messages that do not fit it
  */
 public record ChangeReport(
         String release,
@@ -28,7 +30,21 @@ public record ChangeReport(
         List<Wait> waits,
         List<String> notes,
         List<Opening> opens,
-        List<Opening> closes) {
+        List<Opening> closes,
+        List<Messages> messages) {
+    /** A report on a release that all pending messages fit. */
+    public ChangeReport(
+            String release,
+            List<Runs> runs,
+            List<Data> data,
+            List<Schedule> schedules,
+            List<Wait> waits,
+            List<String> notes,
+            List<Opening> opens,
+            List<Opening> closes) {
+        this(release, runs, data, schedules, waits, notes, opens, closes, new ArrayList<>());
+    }
+
     /** A report on a release whose policies are unchanged. */
     public ChangeReport(
             String release,
@@ -71,6 +87,14 @@ public record ChangeReport(
         }
     }
 
+    /** Messages in the state {@code delayed} or {@code queued} with a problem in a field, or without a rule if {@code field} is null. */
+    @ApiStatus.Internal
+    public record Messages(String type, @Nullable String field, String state, String problem, long count) {
+        String place() {
+            return field == null ? type : type + "." + field;
+        }
+    }
+
     /** The times of a schedule before and after the deployment; null if there is no schedule. */
     public record Schedule(
             String rule, @Nullable String before, @Nullable String after) {}
@@ -79,10 +103,11 @@ public record ChangeReport(
     public record Wait(String rule, String type, String problem, long runs) {}
 
     /**
-     * Returns whether no run is blocked, no wait is futile, and no values are lost except those in {@code dropping}.
+     * Returns whether no run is blocked, no wait is futile, and no values or messages are lost except those in {@code dropping}.
      */
     public boolean isSafe(Collection<String> dropping) {
         return waits.isEmpty()
+                && messages.stream().allMatch(one -> dropping.contains(one.place()))
                 && runs.stream().allMatch(rule -> rule.blocked() == 0)
                 && data.stream().allMatch(one -> !one.refused() && dropping.contains(one.place()));
     }
@@ -102,6 +127,8 @@ public record ChangeReport(
                         one.untried() == 0 ? "" : String.format(Locale.ROOT, ", %,d not tried", one.untried()),
                         one.reason() == null ? "" : ": " + one.reason()))));
         data.forEach(one -> lines.add(line(one.refused() ? "REFUSED" : "DATA", one.line())));
+        messages.forEach(one -> lines.add(line(
+                "MESSAGES", one.place() + ", " + count(one.count(), one.state() + " message") + ": " + one.problem())));
         waits.forEach(one -> lines.add(line(
                 "WAIT",
                 one.rule() + (one.runs() == 0 ? "" : ", " + count(one.runs(), "run")) + ": the wait for " + one.type()

@@ -1,11 +1,13 @@
 package kontor.kernel.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.kernel.message.Message;
 import kontor.kernel.port.Store;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.run.OpenRun;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * lazy.
  */
 public interface Inventory {
+    /** A time by which every delayed message is due. */
+    Instant END_OF_TIME = Instant.parse("9999-12-31T00:00:00Z");
+
     /** Whether nodes are running on the store. If none is, the runs that it lists as running were interrupted. */
     boolean isLive();
 
@@ -43,6 +48,11 @@ public interface Inventory {
 
     default Stream<OpenRun> runs(String rule) {
         return paged(cursor -> runs(rule, cursor));
+    }
+
+    /** Returns the messages that rules have sent for a later time. */
+    default Stream<Message> delayed() {
+        return Stream.empty();
     }
 
     /** The names of the nouns that have tables. */

@@ -47,6 +47,7 @@ import kontor.kernel.run.step.QuerySteps;
 import kontor.kernel.run.step.Roster;
 import kontor.kernel.run.step.SqlSteps;
 import kontor.kernel.run.step.TransactionSteps;
+import kontor.kernel.run.step.WaitingInput;
 import kontor.kernel.webhook.ForwardRule;
 import kontor.kernel.where.Filters;
 import kontor.sdk.Allowance;
@@ -140,6 +141,7 @@ public final class KernelRun implements Run {
                 trial.differs(refusal);
             }
         }
+        WaitingInput.requireOwn(ticket, run.steps, trial != null);
         ScopedValue.where(Run.CURRENT, run).run(run::body);
     }
 

@@ -143,13 +143,17 @@ final class Inbox {
             var error = started.errors().get(run.id());
             if (error == null) {
                 runs.begin(run, message, now, out);
+            } else if (run.rule().equals(Undelivered.RULE)) {
+                var failed = run.ended(RunState.FAILED, run.startedAt(), error, null);
+                out.event(new ShardEvent.Moved(failed));
+                out.over(failed, message);
             } else {
                 runs.fail(run, message, error, out);
             }
         }
     }
 
-    /** The runs of a message, and by their ids the errors of those whose test had no answer. */
+    /** The runs of a message, and by their ids the errors of those that fail without executing. */
     private record Started(List<RunRecord> runs, Map<String, Refused> errors) {}
 
     private Started started(Message message, Instant now) {
@@ -170,6 +174,12 @@ final class Inbox {
                     started.errors().put(run.id(), listener.error());
                 }
             }
+        }
+        var lost = Undelivered.error(context.model(), message);
+        if (lost != null) {
+            var run = run(message, Undelivered.RULE, null, now).in(RunState.RUNNING);
+            started.runs().add(run);
+            started.errors().put(run.id(), lost);
         }
         return started;
     }

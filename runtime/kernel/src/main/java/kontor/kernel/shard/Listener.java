@@ -4,6 +4,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.message.PendingMessages;
 import kontor.kernel.model.AuthorsWhen;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
@@ -21,8 +22,17 @@ record Listener(boolean starts, @Nullable Refused error) {
 
     /** Asks the rule's test. If that has no answer, there is a run to say so. */
     static Listener of(Model model, RuleModel rule, Message given, Guard guard) {
-        if (rule.listens() instanceof RuleModel.Listens.ToAny && HttpWrite.isWithoutRules(given)) {
+        if (rule.listens() instanceof RuleModel.Listens.ToAny
+                && (HttpWrite.isWithoutRules(given) || Undelivered.isCopy(given))) {
             return NO;
+        }
+        // Before the test and the keys, which would otherwise drop or merge the message because of a value that it
+        // lacks.
+        var misfit = given.source().equals(Message.RUNS) && rule.listens() instanceof RuleModel.Listens.To
+                ? PendingMessages.refusal(model, given)
+                : null;
+        if (misfit != null) {
+            return new Listener(true, misfit);
         }
         var message = model.translate(given);
         try {

@@ -133,8 +133,9 @@ final class Operations {
             return !run.endedWithItsPerson();
         }
         carryOut(active, loaded, operation, new Moment(now, operation.at()), out);
-        var state = operation.operation() == Operation.CANCEL
-                ? lastState(run, out)
+        var last = lastState(run, out);
+        var state = operation.operation() == Operation.CANCEL || last.ended()
+                ? last
                 : stateAfter(run, operation.operation());
         out.effect(Effect.Operated.done(waiter, state));
         return true;
@@ -193,6 +194,9 @@ final class Operations {
         var run = active.run();
         if (!run.state().ended()) {
             suspended.retry(active, run.attempts() + 1, now.clock(), out);
+            return;
+        }
+        if (completion.redelivers(active, now, out)) {
             return;
         }
         batches.tell(run.in(RunState.WAITING), active.steps(), now.clock(), out);

@@ -13,6 +13,7 @@ import kontor.kernel.flow.GateSignal;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.PendingMessages;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
@@ -70,8 +71,9 @@ final class Outbox {
     void send(RunHost.Outgoing send, Instant now, Out out) {
         var due = send.due();
         if (due != null && due.isAfter(now)) {
-            out.event(new ShardEvent.Delayed(send.message(), due));
-            out.effect(new Effect.Timer(new Due(due, null, send.message())));
+            var message = PendingMessages.delayed(context.model(), send.message());
+            out.event(new ShardEvent.Delayed(message, due));
+            out.effect(new Effect.Timer(new Due(due, null, message)));
             return;
         }
         route(send.message(), send.local(), now, out);
@@ -98,7 +100,7 @@ final class Outbox {
         backlogged.remove(message.id());
         undelayed.add(message.id(), "");
         out.event(new ShardEvent.Undelayed(message.id()));
-        route(message, message.subject().equals(message.id()), now, out);
+        route(PendingMessages.due(context.model(), message), message.subject().equals(message.id()), now, out);
     }
 
     /** Posts a signal of flow control. */

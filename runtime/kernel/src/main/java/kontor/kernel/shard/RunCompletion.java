@@ -9,6 +9,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.message.PendingMessages;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
@@ -205,6 +206,37 @@ final class RunCompletion {
         if (finished != null) {
             outbox.post(finished.shard(), finished.done(), now, out);
         }
+    }
+
+    /**
+     * Retries a failed run whose message has not reached a rule. Returns false for any other run, and for one that has to execute now.
+     */
+    boolean redelivers(ActiveRun active, Moment now, Out out) {
+        var run = active.run();
+        var message = active.message();
+        var rule = context.model().rule(run.rule());
+        Refused error;
+        if (rule == null && run.rule().equals(Undelivered.RULE)) {
+            error = PendingMessages.hasLostRule(context.model(), message) ? Undelivered.error(message) : null;
+            if (error == null) {
+                var copy = Undelivered.copy(context.model().translate(message));
+                outbox.send(new RunHost.Outgoing(copy, true, null), now.clock(), out);
+            }
+        } else if (rule != null
+                && PendingMessages.isRefusal(run.error())
+                && active.steps().isEmpty()) {
+            var listener = Listener.of(context.model(), rule, message, context.guard());
+            error = listener.error();
+            if (listener.starts() && error == null) {
+                return false;
+            }
+        } else {
+            return false;
+        }
+        var loaded = new LoadedRun(run.starting(1, run.fingerprint()), message, List.of(), LoadedRun.Start.RETRY);
+        out.event(new ShardEvent.Moved(loaded.run));
+        end(loaded, error == null ? Input.COMPLETE : Input.FAIL, error, null, now, out);
+        return true;
     }
 
     // --- cancelling

@@ -3,6 +3,7 @@ package kontor.node.release;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
@@ -100,6 +102,13 @@ public final class StoreInventory implements Inventory {
     @Override
     public Optional<OpenRun> run(String id) {
         return await(OpenRun.readAlone(store, id));
+    }
+
+    @Override
+    public Stream<Message> delayed() {
+        return await(store.shards()).stream()
+                .flatMap(shard -> await(store.due(shard, Instant.EPOCH, END_OF_TIME)).stream())
+                .flatMap(due -> Stream.ofNullable(due.message()));
     }
 
     @Override

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
@@ -62,6 +65,15 @@ public final class NodeInventory implements Inventory {
     @Override
     public Page<OpenRun> runs(String rule, @Nullable String cursor) {
         return page(ApiPath.of("inventory", "runs", rule), cursor, item -> Wire.of(item, OpenRun.class));
+    }
+
+    @Override
+    public Stream<Message> delayed() {
+        var past = new NodePast(client);
+        return IntStream.range(0, past.overview().shards())
+                .boxed()
+                .flatMap(shard -> past.delayed(shard, END_OF_TIME).stream())
+                .flatMap(due -> Stream.ofNullable(due.message()));
     }
 
     @Override

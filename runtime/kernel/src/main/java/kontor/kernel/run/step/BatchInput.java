@@ -7,7 +7,6 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Translation;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunHost;
@@ -49,6 +48,10 @@ public final class BatchInput {
     /** Returns the run's message with the list of all payloads as its data. A run that passed no gate is a batch of one. */
     public Message load() {
         var own = steps.message();
+        // The trial of other code ends with the first new step, which may be the one that reads the payloads.
+        if (journal.recordedAt(1) == null) {
+            WaitingInput.preferOwnRelease(ticket, steps, own);
+        }
         var isLive = BatchSteps.canLineUpAgain(ticket) && host.hasStore();
         var lineup = Lineup.of(journal.recordedAt(journal.next()));
         if (hasLostData() || (isLive && hasLostMessage())) {
@@ -65,11 +68,12 @@ public final class BatchInput {
         if (isLive && (lineup.again() || !lineup.after().isEmpty())) {
             journal.follow(earlierWork(start, lineup), lineup);
         }
-        var verb = steps.code().verb(own.type());
+
         var payloads = Json.list();
         for (var member : recorded) {
-            var data = member.get("data");
-            payloads.add(verb == null ? data : Translation.value(verb.shape(), data));
+            var message = own.as(own.type(), member.get("data")).identifiedBy("");
+            WaitingInput.require(ticket, steps, message);
+            payloads.add(steps.code().translate(message).data());
         }
         if (payloads.isEmpty()) {
             journal.finish(new End.Stopped(
