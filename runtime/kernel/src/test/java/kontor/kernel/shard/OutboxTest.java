@@ -282,7 +282,7 @@ class OutboxTest {
                 HERE,
                 ShardFixture.START,
                 ShardFixture.START,
-                Json.object(),
+                Json.object().put("item", HERE).put("amount", 1),
                 "h",
                 null,
                 1,
