@@ -87,7 +87,19 @@ final class ReplayVerdict {
                 && Rereading.forget(open.steps(), run.startedAt()).stream().anyMatch(step -> step.index() == index);
     }
 
+    /** Fails if the rule refuses in other words than it did. Its caller reads them, whereas Kontor's own texts vary between versions. */
+    private void requireSameRefusal(Refused error) {
+        var was = run.error();
+        if (was != null
+                && Code.REFUSED_BY_RULE.is(was.code())
+                && was.code().equals(error.code())
+                && !was.detail().equals(error.detail())) {
+            throw differs("it was refused with \"" + was.detail() + "\", now with \"" + error.detail() + "\"", null);
+        }
+    }
+
     private Replayed failed(Refused error) {
+        requireSameRefusal(error);
         boolean isSame = run.error() != null && run.error().code().equals(error.code());
         if (isSame && awaitsBranches) {
             return passed(Ending.CONTINUES, null, "continues when its branches are retried, whose replays have passed");

@@ -190,7 +190,10 @@ class ReplayTest {
         assertThatThrownBy(() -> edited("return new Sale", "sleep(days(1)); return new Sale")
                         .replay(answered))
                 .hasMessageContaining("it had completed, now the code continues with step 0 (sleep)");
-        assertThat(faulty().replay(export(till, refused)).ending()).isEqualTo(Ending.REFUSED);
+        var refusal = export(till, refused);
+        assertThat(faulty().replay(refusal).ending()).isEqualTo(Ending.REFUSED);
+        assertThatThrownBy(() -> edited("no code", "no credit").replay(refusal))
+                .hasMessageContaining("it was refused with \"no code\", now with \"no credit\"");
         assertThat(faulty().replay(export(till, sleeping)).ending()).isEqualTo(Ending.CONTINUES);
         assertThat(faulty().replay(export(till, cancelled)).ending()).isEqualTo(Ending.CONTINUES);
     }
