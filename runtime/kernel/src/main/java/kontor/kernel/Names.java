@@ -11,6 +11,9 @@ public final class Names {
     /** The member of a message about a written field that has the field's previous value. */
     public static final String BEFORE = "$before";
 
+    /** The member of an imported row with the version that its entity must have. */
+    public static final String VERSION = "$version";
+
     /** The type of the message that a verified webhook becomes. */
     public static final String WEBHOOK_RECEIVED = "Webhook.received";
 

@@ -1,5 +1,6 @@
 package kontor.node.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.kernel.guard.Fence;
+import kontor.kernel.model.Json;
 import kontor.node.Businesses;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.NodeFileReader;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Parameters;
             "Replay the messages of a past period against other business jars, and show how the results would have"
                     + " differed. Nothing is changed or sent.",
             "",
-            "Reads from a running node, or from the store with --data or --conf. Exits with 1 if something differs."
+            "Reads from a running node, or from the store with --data or --conf. Exits with 1 if something differs, or if it cannot tell."
         },
         footer = {
             "",
@@ -125,9 +127,9 @@ final class BacktestCommand extends WhatIfCommand {
                             fence,
                             rows);
         });
-        show(report, BacktestView.of(report));
+        show(((ObjectNode) Json.of(report)).put("verdict", Json.wireName(report.verdict())), BacktestView.of(report));
         write(rows);
-        return report.differences().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+        return report.verdict() == BacktestReport.Verdict.SAME ? ExitCode.OK : ExitCode.REFUSED;
     }
 
     private void warn(String warning) {

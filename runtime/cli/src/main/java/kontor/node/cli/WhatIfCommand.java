@@ -18,7 +18,7 @@ abstract class WhatIfCommand extends NodeCommand {
         ReportFiles.requireWritable(html);
     }
 
-    final void show(Record report, Sheet sheet) {
+    final void show(Object report, Sheet sheet) {
         if (json()) {
             printJson(Json.of(report));
         } else {

@@ -176,7 +176,7 @@ class BacktestTest {
         var report = report(
                 yard.edit("var bill = db.update", "post(); var bill = db.update")
                         .jar(folder),
-                0);
+                1);
 
         assertThat(report.at("/notReproduced/0/reason").asText()).isEqualTo("outside");
         assertThat(report.get("notes").toString()).contains("FileOutputStream");
@@ -234,7 +234,7 @@ class BacktestTest {
                 file.toString());
 
         assertThat(printed.exit()).as(printed.err()).isEqualTo(1);
-        assertThat(Files.readAllLines(file)).hasSize(20).startsWith("id,total");
+        assertThat(Files.readAllLines(file)).hasSize(20).startsWith("id,total,$version");
         assertThat(Files.readAllLines(own.resolve("fix.changed.csv"))).hasSize(2);
         try (var again = new QuietNode(own, original)) {
             var url = again.operator().url();
@@ -263,7 +263,7 @@ class BacktestTest {
         assertThat(folder.resolve("notes.csv")).isEmptyFile();
         assertThat(Files.readAllLines(folder.resolve("notes.assumed.csv")))
                 .hasSize(2)
-                .startsWith("id,paid,note");
+                .startsWith("id,paid,note,$version");
         assertThat(ledger).hasSize(posted);
     }
 

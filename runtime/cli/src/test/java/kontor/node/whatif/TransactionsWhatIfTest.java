@@ -182,7 +182,8 @@ class TransactionsWhatIfTest {
         assertThat(differences(report)).containsExactly("Office.sell row +0 -0 ~" + (PAIRS + 1));
         assertThat(report.get("notReproduced")).isEmpty();
         assertThat(report.at("/sums/0/difference").decimalValue()).isZero();
-        assertThat(Files.readAllLines(file).stream().map(line -> line.replaceFirst("(\\.\\d)0$", "$1")))
+        assertThat(Files.readAllLines(file).stream()
+                        .map(line -> line.substring(0, line.lastIndexOf(',')).replaceFirst("(\\.\\d)0$", "$1")))
                 .containsExactly(
                         "id,balance", "house,2.5", "w1,0.75", "w2,9.75", "w3,9.75", "w4,9.75", "w5,9.75", "w6,9.75");
     }

@@ -23,6 +23,7 @@ import kontor.ingress.bodies.ModelBodies.Rows;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.BuiltIns;
+import kontor.kernel.Names;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.access.Rights;
@@ -134,6 +135,7 @@ final class OpenApiSchemas {
     private static ObjectNode rows(NounModel noun) {
         var row = JsonSchema.forApi(noun.shape());
         row.putArray("required").add("id");
+        row.put("description", "May also have " + Names.VERSION + ", the version that the entity must be at");
         var schema = Schemas.typed("object");
         var properties = schema.putObject("properties");
         properties.set("from", Schemas.typed("string").put("description", "The file's name, for the history"));

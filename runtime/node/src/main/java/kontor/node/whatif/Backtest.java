@@ -28,6 +28,7 @@ public final class Backtest {
     private final List<String> notes = new ArrayList<>();
     private final Instant since;
     private final Instant until;
+    private final List<String> notCompared = new ArrayList<>();
     private long played;
 
     /**
@@ -50,6 +51,7 @@ public final class Backtest {
                 end == null || end.isAfter(overview.now()) ? overview.now().plus(TICK) : end);
         if (since.isAfter(begin) && !beganAfter(production.inventory().catalog(), since)) {
             notes.add("the time before " + since + " is not reproduced: kontor.retention has pruned its messages");
+            notCompared.add("the time before " + since);
         }
     }
 
@@ -87,6 +89,7 @@ public final class Backtest {
                             rest(recording.noted(carried.recorded(open.run().id())))));
             carried.leftOut().forEach(open -> comparison.lose(rest(recording.noted(open)), Reason.STAYS));
 
+            carried.forced().forEach(comparison::force);
             var start =
                     carried.runs().isEmpty() ? latest(since, recording.first().minus(TICK)) : since;
             // A store that no node has open has done nothing since its last step.
@@ -101,6 +104,7 @@ public final class Backtest {
             rows.compare(copy, corrections, progress);
             fence.stopped().forEach(call -> notes.add(call + " is called outside a step, and was stopped"));
             notes.addAll(findings.gaps.notes());
+            notCompared.addAll(findings.notCompared());
             return new BacktestReport(
                     start,
                     end,
@@ -111,7 +115,8 @@ public final class Backtest {
                     findings.days(start, end),
                     findings.notReproduced(),
                     findings.assumed,
-                    notes);
+                    notes,
+                    notCompared);
         }
     }
 

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param sums the numeric fields of the rows that differ
  * @param notReproduced the runs and rows that cannot be compared; they are no differences
  * @param assumed the calls and steps that production has not answered for this request, and that differences may rest on
+ * @param notCompared the places where the other code may differ unseen
  */
 public record BacktestReport(
         Instant since,
@@ -27,7 +29,37 @@ public record BacktestReport(
         List<Day> days,
         List<NotReproduced> notReproduced,
         long assumed,
-        List<String> notes) {
+        List<String> notes,
+        List<String> notCompared) {
+    /** A report that has compared everything. */
+    public BacktestReport(
+            Instant since,
+            Instant until,
+            long messages,
+            long runs,
+            List<Difference> differences,
+            List<Sum> sums,
+            List<Day> days,
+            List<NotReproduced> notReproduced,
+            long assumed,
+            List<String> notes) {
+        this(since, until, messages, runs, differences, sums, days, notReproduced, assumed, notes, List.of());
+    }
+
+    /** The answers to whether the other code makes a difference. */
+    @ApiStatus.Internal
+    public enum Verdict {
+        SAME,
+        DIFFERENT,
+        CANNOT_TELL
+    }
+
+    public Verdict verdict() {
+        if (!differences.isEmpty()) {
+            return Verdict.DIFFERENT;
+        }
+        return notCompared.isEmpty() ? Verdict.SAME : Verdict.CANNOT_TELL;
+    }
 
     /** The things that can differ. */
     public enum Kind {

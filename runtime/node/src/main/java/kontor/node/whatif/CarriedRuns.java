@@ -41,6 +41,7 @@ final class CarriedRuns {
     private final Map<String, Model> kept = new HashMap<>();
     private final Map<String, OpenRun> recorded = new LinkedHashMap<>();
     private final List<OpenRun> leftOut = new ArrayList<>();
+    private final List<OpenRun> forced = new ArrayList<>();
 
     /** Reads the runs that are open at a time, or at present, and may do something before another. */
     CarriedRuns(Past past, Release release, @Nullable Instant at, Instant until, Consumer<String> report) {
@@ -68,7 +69,11 @@ final class CarriedRuns {
                 && run.wakeAt() != null
                 && run.wakeAt().isAfter(until)
                 && open.steps().stream().noneMatch(step -> isLater(step.startedAt()));
-        return !sleepsOn && !isLater(open.message().accepted()) && !Rules.isUpkeep(run.rule());
+        return !isLater(open.message().accepted()) && !Rules.isUpkeep(run.rule()) && (!sleepsOn || mayWakeSooner(open));
+    }
+
+    private boolean mayWakeSooner(OpenRun open) {
+        return at != null && release.model().rule(open.run().rule()) != null && !canContinue(forcing(rewound(open)));
     }
 
     private boolean isLater(@Nullable Instant time) {
@@ -77,29 +82,57 @@ final class CarriedRuns {
 
     // A row begins with the steps of its parent, and so goes with it.
     private boolean fits(OpenRun open, Map<String, Boolean> verdicts) {
-        var model = release.model();
         if (open.run().row() != null) {
             var parent = recorded.get(EachPage.parentOf(open.run()));
             return parent != null && fits(parent, verdicts);
         }
-        return verdicts.computeIfAbsent(
-                open.run().id(),
-                _ -> model.rule(open.run().rule()) != null
-                        && (Resumption.follows(open.run(), model)
-                                || DryRun.obstacle(
-                                                model,
-                                                rewound(open).atRest(),
-                                                task -> Thread.startVirtualThread(CodeThreads.marked(task)))
-                                        .completeOnTimeout(Optional.of("it does not end"), 1, TimeUnit.MINUTES)
-                                        .join()
-                                        .isEmpty()));
+        return verdicts.computeIfAbsent(open.run().id(), _ -> {
+            if (canContinue(rewound(open))) {
+                return true;
+            }
+            var canBeForced =
+                    at != null && open.run().state() != RunState.BLOCKED && canContinue(forcing(rewound(open)));
+            if (canBeForced) {
+                forced.add(open);
+            }
+            return canBeForced;
+        });
+    }
+
+    private boolean canContinue(OpenRun open) {
+        var model = release.model();
+        return model.rule(open.run().rule()) != null
+                && (Resumption.follows(open.run(), model)
+                        || DryRun.obstacle(
+                                        model,
+                                        open.atRest(),
+                                        task -> Thread.startVirtualThread(CodeThreads.marked(task)))
+                                .completeOnTimeout(Optional.of("it does not end"), 1, TimeUnit.MINUTES)
+                                .join()
+                                .isEmpty());
+    }
+
+    /** Lets the steps that ended before a backtest count as done, whatever their values. An open one decides when the run continues. */
+    private OpenRun forcing(OpenRun open) {
+        if (at == null) {
+            return open;
+        }
+        var run = open.run();
+        var page = EachPage.in(open.message());
+        int last = open.steps().stream()
+                .takeWhile(step -> step.outcome() != null)
+                .mapToInt(StepRecord::index)
+                .max()
+                .orElse(page == null ? -1 : page.step());
+        var own = run.release().forcing(Math.max(run.release().forced(), last + 1));
+        return new OpenRun(run.following(own, run.fingerprint()), open.message(), open.steps());
     }
 
     private void carry(OpenRun open, boolean fits) {
         if (open.run().state() == RunState.BLOCKED) {
             leftOut.add(open);
         } else if (fits) {
-            runs.add(OpenRuns.following(release.model(), rewound(open)));
+            runs.add(OpenRuns.following(release.model(), forcing(rewound(open))));
         } else {
             var id = release.model().releaseOf(open.run());
             var own = release.model().keptRuleOf(open.run()) == null
@@ -156,6 +189,11 @@ final class CarriedRuns {
                 .map(List::getLast)
                 .filter(StepKind.TRANSACTION::is)
                 .toList();
+    }
+
+    /** The runs whose steps before the period fit the code only with other values. */
+    List<OpenRun> forced() {
+        return forced;
     }
 
     /** The runs that no available code can continue. */

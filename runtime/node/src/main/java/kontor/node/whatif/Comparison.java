@@ -117,6 +117,21 @@ final class Comparison implements Copy.Script {
                 .forEach(trace::begins);
     }
 
+    /** Notes a run that is played although the code differs in its steps before the period. */
+    void force(OpenRun open) {
+        findings.gaps.add(
+                open.run().rule(),
+                "already differ before the period, which is not compared. They are played with the new code,"
+                        + " which a deployment gives them only with retry --newest",
+                open.run().id());
+    }
+
+    /** Whether the code of a recorded run's own rule has changed, and not only its release. */
+    boolean isRewritten(RunRecord recorded) {
+        var rule = model.rule(recorded.rule());
+        return isEdited(recorded) && (rule == null || !rule.fingerprint().equals(recorded.fingerprint()));
+    }
+
     @Override
     public RunRecord named(RunRecord run, Message message) {
         var link = linkOf(message);
@@ -179,6 +194,9 @@ final class Comparison implements Copy.Script {
         traces.put(run.id(), trace);
         if (twin != null) {
             noteErasure(twin);
+            if (isRewritten(twin.run())) {
+                findings.rewritten(run.rule());
+            }
             twin.run().operations().stream()
                     .filter(one -> !one.at().isBefore(since))
                     .forEach(one -> actions.add(new Action(one.at(), run.id(), one.asked())));
@@ -298,6 +316,9 @@ final class Comparison implements Copy.Script {
 
     /** Takes a recorded run, and the runs that it has caused, as not reproduced. */
     void lose(OpenRun twin, Reason reason) {
+        if (isRewritten(twin.run())) {
+            findings.rewritten(twin.run().rule());
+        }
         noteErasure(twin);
         findings.notReproduced(
                 rules.of(twin.run(), twin.message()),

@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values all its fields as they would be; null if it would not exist
  * @param fields the fields that differ
+ * @param version the version in production with which it was compared; 0 if it never existed there
  */
 public record Correction(
-        NounModel noun, String id, @Nullable ObjectNode values, List<String> fields, Caveat caveat) {
+        NounModel noun, String id, @Nullable ObjectNode values, List<String> fields, Caveat caveat, long version) {
+    /** A correction of a row that never existed in production. */
+    public Correction(NounModel noun, String id, @Nullable ObjectNode values, List<String> fields, Caveat caveat) {
+        this(noun, id, values, fields, caveat, 0);
+    }
+
     /** The reasons to look twice before a row is imported. */
     public enum Caveat {
         NONE,

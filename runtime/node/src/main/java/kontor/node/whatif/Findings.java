@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.shard.EachPage;
@@ -34,6 +35,8 @@ final class Findings {
     private final Map<String, Group> groups = new TreeMap<>();
     private final Map<LocalDate, Long> days = new TreeMap<>();
     private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
+    private final Set<String> rewritten = new HashSet<>();
+    private final Set<String> notCompared = new TreeSet<>();
     long assumed;
     final Gaps gaps = new Gaps();
 
@@ -176,6 +179,28 @@ final class Findings {
                 new NotReproduced(rule, reason.word, reason.explanation, 1, example),
                 (first, _) -> new NotReproduced(
                         rule, first.reason(), first.explanation(), first.count() + 1, first.example()));
+    }
+
+    /** Notes that a rule has other code than one of its recorded runs had. */
+    void rewritten(String rule) {
+        rewritten.add(rule);
+    }
+
+    /** Notes a step of such a rule whose body is not executed. */
+    void skipped(String rule, Step step) {
+        notCompared.add(rule + ": the body of " + step.title());
+    }
+
+    /** Returns the places where the edit may have an effect that the backtest cannot see. */
+    Set<String> notCompared() {
+        var edited = new HashSet<>(rewritten);
+        reached.values().forEach(reach -> edited.add(reach.rule()));
+        var all = new TreeSet<>(notCompared);
+        notReproduced.values().stream()
+                .filter(one -> edited.contains(one.rule()) || !Reason.OF_PRODUCTION.contains(one.reason()))
+                .forEach(one ->
+                        all.add(one.rule() + ": " + one.count() + " of its runs and rows (" + one.reason() + ")"));
+        return all;
     }
 
     List<NotReproduced> notReproduced() {

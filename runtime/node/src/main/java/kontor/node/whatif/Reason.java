@@ -1,15 +1,20 @@
 package kontor.node.whatif;
 
+import java.util.Set;
+
 /** The reasons why a run or a row cannot be compared with production. */
 enum Reason {
     RACE("race", "its order among other runs, or chance, has decided its course"),
     FORGOTTEN("forgotten", "a person's data has been erased from its record"),
     UNFINISHED("unfinished", "production has not finished it"),
     OPERATED("operated", "it was cancelled, or an operator has acted on it"),
-    STAYS("stays", "it began before the period, and would stay with its own release"),
+    STAYS("stays", "it began before the period, with other steps or waits than the new code has"),
     UNANSWERED("unanswered", "it makes a request that production has not made, and whose answer cannot be made up"),
     FILE("file", "it reads a file that is gone, or whose content the simulation does not have"),
     OUTSIDE("outside", "it makes a call outside a step, which was stopped");
+
+    /** The words of the reasons that lie in the record, and so arise with unchanged code, too. */
+    static final Set<String> OF_PRODUCTION = Set.of(RACE.word, FORGOTTEN.word, UNFINISHED.word, OPERATED.word);
 
     final String word;
     final String explanation;

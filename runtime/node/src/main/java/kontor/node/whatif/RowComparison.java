@@ -102,7 +102,12 @@ final class RowComparison {
                     ? List.<String>of()
                     : after.propertyStream().map(Map.Entry::getKey).toList();
             corrections.accept(new Correction(
-                    noun, row.id(), after == null ? null : wouldBe.state(), names, caveat(noun, row, reach.at())));
+                    noun,
+                    row.id(),
+                    after == null ? null : wouldBe.state(),
+                    names,
+                    caveat(noun, row, reach.at()),
+                    was.version()));
         }
     }
 

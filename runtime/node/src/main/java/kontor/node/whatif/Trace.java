@@ -210,6 +210,9 @@ final class Trace implements Guide {
                     rule,
                     "have " + current.step().title() + ", which may work differently, but is compared only by its name",
                     run.id());
+            if (twin != null && comparison.isRewritten(twin.run())) {
+                findings.skipped(rule, current.step());
+            }
             standing = hasResult ? standing.guessed() : standing;
         }
     }

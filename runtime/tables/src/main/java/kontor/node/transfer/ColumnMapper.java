@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import kontor.kernel.Names;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.Shape;
 import kontor.node.transfer.NounFields.Field;
@@ -16,6 +17,7 @@ final class ColumnMapper {
     private static final int MAX_LISTED = 20;
     private static final int MAX_NAME = 500;
     private static final Field ID = new Field(List.of("id"), new Shape.Text(), true);
+    private static final Field VERSION = new Field(List.of(Names.VERSION), new Shape.Whole(64), false);
 
     private final NounFields fields;
     private final ImportOptions options;
@@ -130,7 +132,7 @@ final class ColumnMapper {
             }
             return field;
         }
-        var exact = fields.named(column);
+        var exact = column.equals(Names.VERSION) ? VERSION : fields.named(column);
         return exact != null || column.length() > MAX_NAME ? exact : matching(column);
     }
 

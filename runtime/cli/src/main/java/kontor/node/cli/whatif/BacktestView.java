@@ -26,9 +26,10 @@ public final class BacktestView {
     public static Sheet of(BacktestReport report) {
         var sheet = new Sheet("Backtest from " + report.since().truncatedTo(ChronoUnit.SECONDS) + " to "
                 + report.until().truncatedTo(ChronoUnit.SECONDS));
-        long count = report.differences().stream().mapToLong(Difference::count).sum();
+
         sheet.say(Text.count(report.messages(), "message") + " and " + Text.count(report.runs(), "run") + ": "
-                + (count == 0 ? "no difference" : Text.count(count, "difference")) + ".");
+                + verdict(report) + ".");
+        report.notCompared().forEach(what -> sheet.say("Not compared: " + what + "."));
         report.sums().forEach(sum -> sheet.say(sentence(sum)));
         if (report.assumed() > 0) {
             sheet.say("Assumed answers: " + Text.number(report.assumed())
@@ -42,6 +43,18 @@ public final class BacktestView {
                         byDay(report, day -> sum.days().getOrDefault(day.day(), BigDecimal.ZERO))));
         tables(sheet, report);
         return sheet;
+    }
+
+    private static String verdict(BacktestReport report) {
+        long count = report.differences().stream().mapToLong(Difference::count).sum();
+        return switch (report.verdict()) {
+            case SAME ->
+                report.notReproduced().isEmpty() ? "no difference" : "no difference in those that were reproduced";
+            case DIFFERENT ->
+                Text.count(count, "difference")
+                        + (report.notCompared().isEmpty() ? "" : "; cannot tell whether there are more");
+            case CANNOT_TELL -> "cannot tell whether anything differs";
+        };
     }
 
     private static String name(Sum sum) {
@@ -91,7 +104,7 @@ public final class BacktestView {
                                 Sheet.amount(sum.difference()))),
                 Integer.MAX_VALUE);
         sheet.table(
-                "Not reproduced, and no difference",
+                "Not reproduced",
                 List.of("Rule", "Count", "Reason", "Example"),
                 report.notReproduced().stream()
                         .map(one -> List.of(

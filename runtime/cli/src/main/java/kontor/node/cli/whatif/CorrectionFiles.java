@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kontor.kernel.Names;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
@@ -56,7 +57,7 @@ public final class CorrectionFiles {
             writeSurplus(target, own, false, lines);
             writeSurplus(beside(target, "assumed"), own, true, lines);
         }
-        return lines.isEmpty() ? List.of(file + " is empty: no row differs") : lines;
+        return lines.isEmpty() ? List.of(file + " is empty: none of the compared rows differs") : lines;
     }
 
     private static void writeSurplus(Path target, List<Correction> rows, boolean areAssumed, List<String> lines) {
@@ -86,7 +87,10 @@ public final class CorrectionFiles {
         var fields = new HashSet<>(Set.of("id"));
         rows.forEach(row -> fields.addAll(row.fields()));
         var states = rows.stream()
-                .map(row -> Objects.requireNonNull(row.values()).deepCopy().retain(fields))
+                .map(row -> Objects.requireNonNull(row.values())
+                        .deepCopy()
+                        .retain(fields)
+                        .put(Names.VERSION, row.version()))
                 .toList();
         var isCsv = file.toString().toLowerCase(Locale.ROOT).endsWith(".csv");
         ReportFiles.write(
@@ -100,12 +104,10 @@ public final class CorrectionFiles {
 
     private static String csv(NounModel noun, Set<String> fields, List<ObjectNode> states) {
         var text = new StringWriter();
-        var shape = new Shape.Struct(
-                noun.shape().type(),
-                noun.shape().fields().stream()
-                        .filter(field -> fields.contains(field.name()))
-                        .toList(),
-                false);
+        var columns = new ArrayList<>(noun.shape().fields());
+        columns.removeIf(field -> !fields.contains(field.name()));
+        columns.add(Shape.FieldShape.plain(Names.VERSION, new Shape.Whole(64), true));
+        var shape = new Shape.Struct(noun.shape().type(), columns, false);
         try (var export = CsvExport.to(text, new NounFields(noun.name(), shape), CsvExport.Form.USUAL)) {
             states.forEach(export::write);
         } catch (IOException e) {

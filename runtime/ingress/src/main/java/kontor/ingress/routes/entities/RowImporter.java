@@ -14,6 +14,7 @@ import java.util.function.Function;
 import kontor.ingress.http.Prefer;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.FileRights;
+import kontor.kernel.Names;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.UniqueValues;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class RowImporter {
     /** A row is compared again if the entity was written concurrently, up to this many times in all. */
     private static final int MAX_ATTEMPTS = 8;
+
+    private static final String KEY_PREFIX = "import/";
     /** The refusals that mean that the entity has changed since it was read. */
     private static final Set<String> CONFLICTS =
             Code.ids(Code.NO_ENTITY, Code.ENTITY_EXISTS, Code.ENTITY_DELETED, Code.OTHER_VERSION);
@@ -92,6 +95,40 @@ final class RowImporter {
     }
 
     private Compared compare(EntityState now, ObjectNode row) {
+        if (!row.has(Names.VERSION)) {
+            return compareFields(now, row);
+        }
+        var fields = row.deepCopy();
+        var version = fields.remove(Names.VERSION);
+        if (!version.isIntegralNumber() || !version.canConvertToLong() || version.longValue() < 0) {
+            throw Refusal.at(
+                    Code.BODY_MISFIT, "/" + Names.VERSION, "expected the entity's version, or 0 for a new one");
+        }
+        long expected = version.longValue();
+        if (expected == now.version()) {
+            return compareFields(now, fields);
+        }
+        // Equal values alone do not show that the row has been imported: another write may have led to them.
+        if (now.exists() && isImportedAfter(id(noun, row), expected)) {
+            var compared = compareFields(now, fields);
+            if (compared.wanted.isEmpty()) {
+                return compared;
+            }
+        }
+        throw new KontorException(
+                Code.OTHER_VERSION,
+                "it has changed since the file was made: it is at version " + now.version() + ", not " + expected
+                        + ". Make the file again, or look at its history, and correct the row's values and its "
+                        + Names.VERSION);
+    }
+
+    private boolean isImportedAfter(String id, long version) {
+        return Futures.await(context.store().history(noun.name(), id, version, 1)).stream()
+                .anyMatch(event -> event.cause() != null
+                        && String.valueOf(event.cause().event()).startsWith(KEY_PREFIX));
+    }
+
+    private Compared compareFields(EntityState now, ObjectNode row) {
         var erased = ErasedRows.state(context, noun, row);
         if (erased == null) {
             return new Compared(now, RowMerge.of(noun, now, row), false);
@@ -204,7 +241,9 @@ final class RowImporter {
     }
 
     private Message usualMessage(String id, EntityState now, ObjectNode wanted, boolean noRules) {
-        var key = "import/" + source.name + (noRules ? "/no-rules/" : "/")
+        var key = KEY_PREFIX
+                + source.name
+                + (noRules ? "/no-rules/" : "/")
                 + context.ids().next();
         var version = now.exists() ? now.version() : null;
         var asked = new HttpWrite.Asked(key, context.clock().instant(), source.by, version, source.traceparent);
