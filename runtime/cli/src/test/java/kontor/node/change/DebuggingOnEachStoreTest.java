@@ -7,9 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
-import kontor.testkit.FreePorts;
-import kontor.testkit.cassandra.CassandraServer;
-import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,24 +24,12 @@ class DebuggingOnEachStoreTest {
 
     @Test
     void soHasPostgres() throws Exception {
-        var server = PostgresServer.shared();
-        debug(cluster("kind = postgres, postgres.url = \"%s?user=%s&password=%s\""
-                .formatted(server.url(server.newDatabase()), PostgresServer.USER, server.password())));
+        debug(StoreSettings.postgres(folder));
     }
 
     @Test
     void soHasCassandra() throws Exception {
-        debug(cluster(
-                "kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", keyspace = debugging, timeout = 60 s }"
-                        .formatted(CassandraServer.shared().address().getPort())));
-    }
-
-    private String cluster(String store) {
-        int port = FreePorts.one();
-        return """
-                kontor { store { %s }, personal.keys = "%s", files.place = "%s" }
-                kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
-                """.formatted(store, folder.resolve("keys"), folder.resolve("files"), port, port);
+        debug(StoreSettings.cassandra(folder, "debugging"));
     }
 
     private void debug(String settings) throws Exception {

@@ -179,7 +179,7 @@ public abstract class BackendStore implements Store {
 
     @Override
     public CompletionStage<Void> release(Claim claim) {
-        return catching(() -> backend().entities().release(claim));
+        return catching(() -> DuplicateValues.release(backend().entities(), claim));
     }
 
     @Override

@@ -189,6 +189,13 @@ public interface EntityRows extends Histories {
     /** See {@link EntityStore#release}. */
     CompletionStage<Void> release(Claim claim);
 
+    /** Gives another entity, at version 0, the claim that {@link #release} would delete. A backend should do so in one write. */
+    default CompletionStage<Void> handOver(Claim claim, String heir) {
+        return release(claim)
+                .thenCompose(_ -> claim(new Claim(claim.noun(), claim.field(), claim.value(), heir, 0)))
+                .thenRun(() -> {});
+    }
+
     // --- vectors; a backend without an index gets the two searches and scan from VectorScan
 
     /** See {@link EntityStore#embed}. The vector is valid and the backend's to keep; it is empty if it has no direction. */

@@ -2,6 +2,7 @@ package kontor.kernel.backend;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +30,14 @@ public final class Rebuild {
 
     private final EntityRows rows;
     private final NounModel noun;
+    private final DuplicateValues duplicates;
     /** The refusal of a row that was left as it is. It is thrown once the other rows are rebuilt. */
     private volatile @Nullable KontorException damage;
 
     public Rebuild(EntityRows rows, String noun) {
         this.rows = rows;
+        this.duplicates =
+                new DuplicateValues(claim -> rows.claimAll(List.of(claim)).thenApply(List::getFirst));
         this.noun = rows.nouns().model(noun);
     }
 
@@ -167,11 +171,16 @@ public final class Rebuild {
         if (claims.isEmpty()) {
             return CompletableFuture.allOf();
         }
-        return rows.claimAll(claims).thenAccept(owners -> {
+        return rows.claimAll(claims).thenCompose(owners -> {
+            var refused = new ArrayList<Claim>();
             for (int i = 0; i < claims.size(); i++) {
                 var claim = claims.get(i);
-                owners.get(i).ifPresent(owner -> rows.warn(Verify.claimedByOther(claim, owner)));
+                owners.get(i).ifPresent(owner -> {
+                    rows.warn(Verify.claimedByOther(claim, owner));
+                    refused.add(claim);
+                });
             }
+            return Parallel.each(refused, 1, duplicates::add);
         });
     }
 }

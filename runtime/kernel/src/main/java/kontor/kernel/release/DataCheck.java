@@ -55,6 +55,7 @@ public final class DataCheck {
         lineage.refuseAmbiguity(model);
         var stored = store.nouns();
         stored.forEach(name -> table(name, stored));
+        stored.forEach(this::constraints);
     }
 
     public List<Data> problems() {
@@ -100,6 +101,17 @@ public final class DataCheck {
                     true);
         } else if (!noun.shape().isBuiltIn() && (types == null || hasChanged(noun, types))) {
             scan(name, noun, types);
+        }
+    }
+
+    private void constraints(String table) {
+        var noun = model.noun(table);
+        if (noun != null && !noun.shape().isBuiltIn()) {
+            var check = new ConstraintCheck(noun, before, () -> store.rows(table));
+            problems.addAll(check.problems());
+            if (check.needsRebuild(store)) {
+                unfilled.add(noun.name());
+            }
         }
     }
 

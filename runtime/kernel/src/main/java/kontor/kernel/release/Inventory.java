@@ -55,6 +55,11 @@ public interface Inventory {
         return Stream.empty();
     }
 
+    /** Whether the store notices by itself that a field has become unique, and claims its values. */
+    default boolean claimsExistingValues() {
+        return true;
+    }
+
     /** The names of the nouns that have tables. */
     List<String> nouns();
 

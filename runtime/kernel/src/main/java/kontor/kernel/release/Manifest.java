@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Constraints;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.RuleModel.Listens;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param verbs the same for payloads
  * @param rules its rules by name
  * @param awaited the types of messages that its code waits for
- * @param forms for each noun whose types demand more than their shapes, a hash of these demands
+ * @param forms for each noun whose types demand more than their shapes, a hash of these demands; under {@code Noun.field}, the
+ *     field's {@link Constraints}
  * @param openings what its policies allow; null if it has none
  */
 public record Manifest(
@@ -123,10 +125,7 @@ public record Manifest(
                 new TreeMap<>(),
                 new TreeMap<>(),
                 List.copyOf(model.deployment().awaited()),
-                model.nouns().stream()
-                        .filter(noun ->
-                                !noun.shape().isBuiltIn() && !formsOf(noun).isEmpty())
-                        .collect(Collectors.toMap(NounModel::name, Manifest::formsOf, (one, _) -> one, TreeMap::new)),
+                formsOf(model),
                 code.policies().isEmpty() ? null : code.policies().openings());
         model.nouns().stream()
                 .filter(noun -> !noun.shape().isBuiltIn())
@@ -158,6 +157,24 @@ public record Manifest(
     @Nullable
     Map<String, String> payload(String type, boolean isDeclared) {
         return isDeclared ? verbs.get(type) : nouns.get(type.split("\\.", 2)[0]);
+    }
+
+    private static Map<String, String> formsOf(Model model) {
+        var forms = new TreeMap<String, String>();
+        model.nouns().stream().filter(noun -> !noun.shape().isBuiltIn()).forEach(noun -> {
+            forms.put(noun.name(), formsOf(noun));
+            noun.fields().forEach(field -> forms.put(noun.name() + "." + field.name(), Constraints.signature(field)));
+        });
+        forms.values().removeIf(String::isEmpty);
+        return forms;
+    }
+
+    /** Whether this release is known to have had a field with the constraints that it has now. */
+    boolean hasConstraintsOf(NounModel noun, FieldShape field) {
+        var names = noun.names().stream()
+                .flatMap(owner -> field.names().stream().map(name -> owner + "." + name))
+                .toList();
+        return forms != null && Constraints.signature(field).equals(under(names, forms));
     }
 
     private static String formsOf(NounModel noun) {

@@ -112,6 +112,11 @@ public final class StoreInventory implements Inventory {
     }
 
     @Override
+    public boolean claimsExistingValues() {
+        return !store.kind().equals("cassandra");
+    }
+
+    @Override
     public List<String> nouns() {
         return await(store.storedNouns());
     }

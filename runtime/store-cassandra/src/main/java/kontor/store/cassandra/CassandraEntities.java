@@ -218,6 +218,11 @@ final class CassandraEntities implements EntityRows {
     }
 
     @Override
+    public CompletionStage<Void> handOver(Claim claim, String heir) {
+        return pendingWrites.add(unique.handOver(nouns.get(claim.noun()).stored(claim), heir));
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return pendingWrites.add(unique.release(nouns.get(claim.noun()).stored(claim)));
     }

@@ -241,6 +241,12 @@ final class SqliteEntities implements EntityRows {
     }
 
     @Override
+    public CompletionStage<Void> handOver(Claim claim, String heir) {
+        var table = nouns.get(claim.noun());
+        return write(claim, tables -> ClaimTable.handOver(tables.db, table, claim, heir));
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         var table = nouns.get(claim.noun());
         return write(claim, tables -> ClaimTable.release(tables.db, table, claim));

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import kontor.kernel.backend.DuplicateValues;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -130,20 +131,30 @@ final class PersonalFields {
         if (layout == null || fields.isEmpty()) {
             return;
         }
+        var duplicates = new DuplicateValues(store::claim);
         new PersonalRows(store, noun, layout, seals).scan(Filter.EVERY, rows -> {
             for (var row : rows) {
                 UniqueValues.held(noun, row.entity()).stream()
                         .filter(value -> fields.contains(value.field()))
-                        .forEach(value -> await(encrypting.claim(UniqueValues.claim(
-                                        noun, row.id(), value, row.entity().version())))
-                                .ifPresent(owner -> LOG.warn(
-                                        "{} '{}' and '{}' have the same {}, which is unique; change one of the two",
-                                        noun.name(),
-                                        row.id(),
-                                        owner,
-                                        value.field())));
+                        .map(value -> UniqueValues.claim(
+                                noun, row.id(), value, row.entity().version()))
+                        .forEach(claim -> await(encrypting.claim(claim)).ifPresent(owner -> {
+                            LOG.warn(
+                                    "{} '{}' and '{}' have the same {}, which is unique; change one of the two",
+                                    noun.name(),
+                                    row.id(),
+                                    owner,
+                                    claim.field());
+                            await(duplicates.add(digested(seals.keys(), noun, claim)));
+                        }));
             }
             return true;
         });
+    }
+
+    /** Returns the claim of a personal value as it is stored. */
+    static Store.Claim digested(KeyCache keys, NounModel noun, Store.Claim claim) {
+        var digest = keys.stored().digest(noun.firstName() + "\u0000" + claim.value());
+        return new Store.Claim(claim.noun(), claim.field(), digest, claim.id(), claim.version());
     }
 }

@@ -405,8 +405,7 @@ public final class PersonalStore extends ForwardingStore {
         if (rows == null || !rows.layout().covers(claim.field())) {
             return claim;
         }
-        var digest = encryption.keys().stored().digest(rows.noun().firstName() + "\u0000" + claim.value());
-        return new Claim(claim.noun(), claim.field(), digest, claim.id(), claim.version());
+        return PersonalFields.digested(encryption.keys(), rows.noun(), claim);
     }
 
     // --- vectors

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Coalescer;
 import kontor.kernel.port.Store.Claim;
 import kontor.store.sql.Sql;
+import org.jspecify.annotations.Nullable;
 
 /** The claims of unique values. Those that wait share a transaction. */
 final class Claims {
@@ -19,7 +20,12 @@ final class Claims {
     /** A unique value, under its field's stored name. */
     private record Value(int noun, String field, String text) {}
 
-    private record Request(Value value, String id, long version, boolean releases) {}
+    private record Request(
+            Value value,
+            String id,
+            long version,
+            boolean releases,
+            @Nullable String heir) {}
 
     private final Database database;
     private final Catalog nouns;
@@ -36,11 +42,16 @@ final class Claims {
     }
 
     CompletionStage<Optional<String>> claim(Claim claim) {
-        return requests.ask(new Request(value(nouns, claim), claim.id(), claim.version(), false));
+        return requests.ask(new Request(value(nouns, claim), claim.id(), claim.version(), false, null));
     }
 
     CompletionStage<Void> release(Claim claim) {
-        return requests.ask(new Request(value(nouns, claim), claim.id(), claim.version(), true))
+        return handOver(claim, null);
+    }
+
+    /** Releases a claim, and in the same transaction claims its value for the heir, if there is one. */
+    CompletionStage<Void> handOver(Claim claim, @Nullable String heir) {
+        return requests.ask(new Request(value(nouns, claim), claim.id(), claim.version(), true, heir))
                 .thenRun(() -> {});
     }
 
@@ -75,6 +86,9 @@ final class Claims {
             var value = one.value();
             (one.releases() ? released : claimed)
                     .add(value.noun(), value.field(), value.text(), one.id(), one.version());
+            if (one.heir() != null) {
+                claimed.add(value.noun(), value.field(), value.text(), one.heir(), 0L);
+            }
         }
         var statements = new ArrayList<>(List.of(Batch.SETTINGS));
         if (released.size() > 0) {

@@ -265,6 +265,11 @@ final class PostgresEntities implements EntityRows {
     }
 
     @Override
+    public CompletionStage<Void> handOver(Claim claim, String heir) {
+        return claims.handOver(claim, heir);
+    }
+
+    @Override
     public CompletionStage<Void> release(Claim claim) {
         return claims.release(claim);
     }

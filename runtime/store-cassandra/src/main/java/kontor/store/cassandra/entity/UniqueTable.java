@@ -75,6 +75,20 @@ public final class UniqueTable {
                 .thenApply(row -> row.map(found -> Objects.requireNonNull(found.getString(0), "a claim has an owner")));
     }
 
+    /** See {@link kontor.kernel.backend.EntityRows#handOver}. */
+    public CompletionStage<Void> handOver(Claim claim, String heir) {
+        return retries.retry(() -> cql.runIf(
+                        "UPDATE k_unique SET id = ?, version = 0 WHERE noun = ? AND field = ? AND value = ?"
+                                + " IF id = ? AND version <= ?",
+                        heir,
+                        claim.noun(),
+                        claim.field(),
+                        claim.value(),
+                        claim.id(),
+                        claim.version()))
+                .thenAccept(_ -> {});
+    }
+
     /** See {@link kontor.kernel.port.Store#release}. */
     public CompletionStage<Void> release(Claim claim) {
         return retries.retry(() -> cql.runIf(

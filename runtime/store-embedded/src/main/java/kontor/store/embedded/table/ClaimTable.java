@@ -44,6 +44,17 @@ public final class ClaimTable {
         return null;
     }
 
+    public static void handOver(SqlConnection db, SqliteNounTable table, Claim claim, String heir) throws SQLException {
+        db.update(
+                "UPDATE k_unique SET id = ?, version = 0 WHERE noun = ? AND field = ? AND value = ? AND id = ? AND version <= ?",
+                heir,
+                table.number(),
+                claim.field(),
+                claim.value(),
+                claim.id(),
+                claim.version());
+    }
+
     public static void release(SqlConnection db, SqliteNounTable table, Claim claim) throws SQLException {
         db.update(
                 "DELETE FROM k_unique WHERE noun = ? AND field = ? AND value = ? AND id = ? AND version <= ?",

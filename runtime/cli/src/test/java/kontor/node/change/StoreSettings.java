@@ -1,0 +1,35 @@
+package kontor.node.change;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import kontor.testkit.FreePorts;
+import kontor.testkit.cassandra.CassandraServer;
+import kontor.testkit.postgres.PostgresServer;
+
+/** The configuration of a cluster of one node on a shared store. */
+final class StoreSettings {
+    private StoreSettings() {}
+
+    static String postgres(Path folder) throws SQLException {
+        var server = PostgresServer.shared();
+        return cluster(
+                folder,
+                "kind = postgres, postgres.url = \"%s?user=%s&password=%s\""
+                        .formatted(server.url(server.newDatabase()), PostgresServer.USER, server.password()));
+    }
+
+    static String cassandra(Path folder, String keyspace) {
+        return cluster(
+                folder,
+                "kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", keyspace = %s, timeout = 60 s }"
+                        .formatted(CassandraServer.shared().address().getPort(), keyspace));
+    }
+
+    private static String cluster(Path folder, String store) {
+        int port = FreePorts.one();
+        return """
+                kontor { store { %s }, personal.keys = "%s", files.place = "%s" }
+                kontor.cluster { host = "127.0.0.1", port = %d, seeds = "127.0.0.1:%d" }
+                """.formatted(store, folder.resolve("keys"), folder.resolve("files"), port, port);
+    }
+}
