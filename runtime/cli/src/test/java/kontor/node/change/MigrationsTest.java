@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import kontor.testkit.FreePorts;
-import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,11 +145,8 @@ class MigrationsTest {
 
     @Test
     void cassandraIsFilledToo() throws Exception {
-        int port = FreePorts.one();
-        var store =
-                "kind = cassandra, cassandra { contact-points = \"127.0.0.1:%d\", keyspace = migrations, timeout = 60 s }"
-                        .formatted(CassandraServer.shared().address().getPort());
-        try (var stage = start("one", Lender.FIRST, cluster(store, port, port))) {
+
+        try (var stage = start("one", Lender.FIRST, StoreSettings.cassandra(folder, "migrations"))) {
             var runs = populate(stage.operator());
             stage.deploy(jar(Lender.WIDE));
             assertFilled(stage.operator(), runs);

@@ -1,8 +1,5 @@
 package kontor.node.change;
 
-import kontor.node.change.Stage;
-import kontor.sdk.words.Condition.Operator;
-import kontor.node.change.Sources;
 import static kontor.node.change.Operator.await;
 import static kontor.node.cli.CommandLines.checkJar;
 import static kontor.node.cli.CommandLines.kontor;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import kontor.node.access.Caller;
 import kontor.node.change.Crm.Answer;
+import kontor.sdk.words.Condition.Operator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -340,18 +338,20 @@ class OwnStepsTest {
     }
 
     @Test
-void theDigestsOfAStepsArgumentsAreErasedWithThePersonsOfItsRun() {
- operator.write("POST", "/db/Client/dg", "{'name':'Dora Gil'}");
- var run = send("printed", "dg");
- operator.awaitState(run, "sleeping");
- assertThat(kontor("export", "--run", run, "--url", operator.url()).out()).contains("\"arguments\":\"");
+    void theDigestsOfAStepsArgumentsAreErasedWithThePersonsOfItsRun() {
+        operator.write("POST", "/db/Client/dg", "{'name':'Dora Gil'}");
+        var run = send("printed", "dg");
+        operator.awaitState(run, "sleeping");
+        assertThat(kontor("export", "--run", run, "--url", operator.url()).out())
+                .contains("\"arguments\":\"");
 
- operator.write("POST", "/db/Client/dg/forget", "");
+        operator.write("POST", "/db/Client/dg/forget", "");
 
- assertThat(kontor("export", "--run", run, "--url", operator.url()).out()).contains("\"arguments\":null");
-}
+        assertThat(kontor("export", "--run", run, "--url", operator.url()).out())
+                .contains("\"arguments\":null");
+    }
 
-@Test
+    @Test
     void aResultIsHiddenFromThoseWhoOnlyOperate() throws IOException, InterruptedException {
         var keys = Files.writeString(folder.resolve("keys"), "root=" + ROOT_KEY);
         var settings = "kontor { shards = 8, http.keys-file = \"%s\" }".formatted(keys);

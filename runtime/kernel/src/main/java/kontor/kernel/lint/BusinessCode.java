@@ -68,7 +68,11 @@ public final class BusinessCode {
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> businesses,
             Function<String, byte @Nullable []> classes) {
-        this(indexes, businesses, classes, path -> path.endsWith(".class") ? classes.apply(path.replaceFirst("\\.class$", "")) : null);
+        this(
+                indexes,
+                businesses,
+                classes,
+                path -> path.endsWith(".class") ? classes.apply(path.replaceFirst("\\.class$", "")) : null);
     }
 
     /** Reads businesses together with their templates. {@code resources} returns a file of the release by its path, or null. */
@@ -91,8 +95,9 @@ public final class BusinessCode {
                         .map(Class::getClassLoader)
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
-var index = index(businesses, classes);
- var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.reads(one, index));
+        var index = index(businesses, classes);
+        var built = ModelBuilder.buildNaming(
+                indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.reads(one, index));
         this.analysis = new Analysis(
                 indexes,
                 businesses,
@@ -134,11 +139,17 @@ var index = index(businesses, classes);
                 : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes(), analysis.resources());
     }
 
-    private static ClassIndex index(Collection<? extends Class<? extends Business>> businesses, Function<String, byte @Nullable []> classes) {
- return new ClassIndex(new ClassFiles(classes), businesses.stream().filter(type -> type != BuiltIn.class).map(DataUse::nameOf).toList());
- }
+    private static ClassIndex index(
+            Collection<? extends Class<? extends Business>> businesses, Function<String, byte @Nullable []> classes) {
+        return new ClassIndex(
+                new ClassFiles(classes),
+                businesses.stream()
+                        .filter(type -> type != BuiltIn.class)
+                        .map(DataUse::nameOf)
+                        .toList());
+    }
 
- private static Class<?> vocabulary(Index index) {
+    private static Class<?> vocabulary(Index index) {
         var name = index.getClass().getPackageName() + ".$";
         try {
             return Class.forName(name, true, index.getClass().getClassLoader());

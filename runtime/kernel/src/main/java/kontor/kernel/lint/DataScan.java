@@ -70,9 +70,11 @@ final class DataScan implements RuleAnalysis {
     }
 
     @Override
- public byte @Nullable [] classFile(Class<?> type) { return resources.apply(DataUse.nameOf(type) + ".class"); }
+    public byte @Nullable [] classFile(Class<?> type) {
+        return resources.apply(DataUse.nameOf(type) + ".class");
+    }
 
- private synchronized Map<String, List<String>> readBodies(String rule) {
+    private synchronized Map<String, List<String>> readBodies(String rule) {
         return NamedBodies.in(methods(rule), classes);
     }
 

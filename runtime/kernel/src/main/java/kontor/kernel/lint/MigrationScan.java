@@ -1,11 +1,12 @@
 package kontor.kernel.lint;
 
-import org.jspecify.annotations.Nullable;
-import java.util.TreeSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import kontor.kernel.model.DataUse;
 import kontor.sdk.Migration;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the components that a migration reads. */
 final class MigrationScan {
     private MigrationScan() {}
@@ -23,7 +24,9 @@ final class MigrationScan {
         for (var method : new OwnCalls(classes, uses, List.of(record, body.owner())).from(List.of(body))) {
             flow.read(method);
             for (var use : uses.of(method)) {
-                if (use instanceof Use.Read(var field, var isStatic, var _) && !isStatic && field.owner().equals(record)) {
+                if (use instanceof Use.Read(var field, var isStatic, var _)
+                        && !isStatic
+                        && field.owner().equals(record)) {
                     reads.add(field.name());
                 }
             }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import kontor.sdk.Personal;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -73,8 +72,6 @@ public final class InventedValues {
                 ? null
                 : Kind.ALTERED;
     }
-
-    
 
     // Any other value that does not fit cannot be read at all.
     private static boolean holds(Shape shape, JsonNode value) {

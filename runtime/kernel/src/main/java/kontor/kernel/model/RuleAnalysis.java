@@ -1,8 +1,8 @@
 package kontor.kernel.model;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /** What a replay needs to know about the class files of its rule. Rules have their current names. */
 @ApiStatus.Internal
@@ -15,9 +15,11 @@ public interface RuleAnalysis {
     }
 
     /** Returns the file of a class that the rules can see, or null if it is not available. */
- default byte @Nullable [] classFile(Class<?> type) { return null; }
+    default byte @Nullable [] classFile(Class<?> type) {
+        return null;
+    }
 
- /** Returns a hash of each body that a rule has for steps of this name, in the order of its code. */
+    /** Returns a hash of each body that a rule has for steps of this name, in the order of its code. */
     default List<String> bodiesOf(String rule, String step) {
         return List.of();
     }

@@ -1,7 +1,5 @@
 package kontor.kernel.release;
 
-import kontor.kernel.model.Migrations;
-import kontor.kernel.model.DataUse;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,15 +14,15 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import kontor.kernel.entity.Fills;
+import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Lineage;
+import kontor.kernel.model.Migrations;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Misfits.Misfit;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.model.Shape;
-import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.release.ChangeReport.Data;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -67,6 +65,7 @@ public final class DataCheck {
         lineage.refuseAmbiguity(model);
         var stored = store.nouns();
         stored.forEach(name -> table(name, stored));
+        stored.forEach(this::constraints);
     }
 
     public List<Data> problems() {
@@ -134,6 +133,17 @@ public final class DataCheck {
                                 && Manifest.isOptional(type));
     }
 
+    private void constraints(String table) {
+        var noun = model.noun(table);
+        if (noun != null && !noun.shape().isBuiltIn()) {
+            var check = new ConstraintCheck(noun, before, () -> store.rows(table));
+            problems.addAll(check.problems());
+            if (check.needsRebuild(store)) {
+                unfilled.add(noun.name());
+            }
+        }
+    }
+
     private void reportNoun(String noun, String problem, boolean refused) {
         long rows = store.rows(noun).count();
         if (rows > 0) {
@@ -198,9 +208,9 @@ public final class DataCheck {
     }
 
     /** Whether a path leads to a field with a migration, in the copy of a record that another noun holds. */
-private boolean isMigratedCopy(NounModel noun, String path) {
- return FieldMigration.of(DataUse.fieldAt(Migrations.within(noun.shape(), model::noun), path)) != null;
-}
+    private boolean isMigratedCopy(NounModel noun, String path) {
+        return FieldMigration.of(DataUse.fieldAt(Migrations.within(noun.shape(), model::noun), path)) != null;
+    }
 
     // Earlier versions stored malformed values. They stop no deployment, but somebody must correct them.
     private boolean isReported(NounModel noun, Misfit misfit, @Nullable Map<String, String> types) {
@@ -245,7 +255,7 @@ private boolean isMigratedCopy(NounModel noun, String path) {
         var data = new Data(
                 noun.name(),
                 lastName(noun, misfit.path()),
-                misfit.problem() + (misfit.kind() == Misfits.Kind.MISSING ? rows.names() : ""),
+                misfit.problem() + (misfit.kind() == Misfits.Kind.MISSING ? " (" + rows.names() + ")" : ""),
                 rows.count(),
                 misfit.kind() != Misfits.Kind.GONE && isNew && isCausedByRelease);
         if (misfit.kind() != Misfits.Kind.ZERO) {

@@ -76,7 +76,7 @@ final class MigrationCheck {
         filled.forEach((migration, rows) -> notes.add(
                 new ChangeReport.Data(noun.name(), migration.field(), "is filled by " + migration.name(), rows, false)
                         .line()));
-        faults.forEach((fault, rows) -> problems.add(
-                new ChangeReport.Data(noun.name(), fault.field(), fault.problem() + rows.names(), rows.count(), true)));
+        faults.forEach((fault, rows) -> problems.add(new ChangeReport.Data(
+                noun.name(), fault.field(), fault.problem() + " (" + rows.names() + ")", rows.count(), true)));
     }
 }

@@ -23,6 +23,6 @@ final class RowTally {
     }
 
     String names() {
-        return " (" + String.join(", ", named) + (count > MAX_NAMED ? ", …" : "") + ")";
+        return String.join(", ", named) + (count > MAX_NAMED ? ", …" : "");
     }
 }

@@ -132,7 +132,7 @@ final class RunsCheck {
         var had = earlier.keySet().stream()
                 .map(name -> Translation.path(record, name))
                 .toList();
-        return Misfits.unreadable(record, Json.object()).stream()
+        return Misfits.of(record, Json.object()).stream()
                 .map(Misfits.Misfit::path)
                 .filter(name -> !had.contains(name))
                 .toList();

@@ -1,10 +1,10 @@
 package kontor.kernel.run.replay;
 
-import kontor.kernel.model.SecretParts;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;

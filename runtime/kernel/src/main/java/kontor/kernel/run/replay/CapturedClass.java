@@ -1,18 +1,13 @@
 package kontor.kernel.run.replay;
 
-import kontor.kernel.model.SecretParts;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.kernel.model.SecretParts;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
-import kontor.sdk.Secret;
 
 /** How the objects of a class are compared when the body of a step captures them. */
 record CapturedClass(Kind kind, List<Field> fields) {
@@ -24,7 +19,9 @@ record CapturedClass(Kind kind, List<Field> fields) {
         protected CapturedClass computeValue(Class<?> type) {
             return new CapturedClass(
                     kindOf(type),
-                    fieldsOf(type).filter(field -> !SecretParts.isSecret(type, field.getName())).toList());
+                    fieldsOf(type)
+                            .filter(field -> !SecretParts.isSecret(type, field.getName()))
+                            .toList());
         }
     };
 
@@ -76,6 +73,4 @@ record CapturedClass(Kind kind, List<Field> fields) {
                         && !Modifier.isTransient(field.getModifiers())
                         && field.trySetAccessible());
     }
-
-    
 }

@@ -1,10 +1,10 @@
 package kontor.kernel.run.replay;
 
-import kontor.kernel.model.RuleAnalysis;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.guard.StackTraces;
+import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.SecretParts;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.StepKind;
@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LostSecrets {
     private final Ticket ticket;
-private final RuleAnalysis files;
+    private final RuleAnalysis files;
 
     /** Null until a result lacks a secret, so that other runs pay nothing. */
     private @Nullable TaintStack stack;
 
     private Set<String> names = Set.of();
 
-    LostSecrets(Ticket ticket, RuleAnalysis files) { this.files = files;
+    LostSecrets(Ticket ticket, RuleAnalysis files) {
+        this.files = files;
         this.ticket = ticket;
     }
 
@@ -38,8 +39,11 @@ private final RuleAnalysis files;
         }
         if (stack == null) {
             var first = new TaintStack(files);
- if (first.isResultDiscarded()) { return; }
- names = new TreeSet<>(); stack = first;
+            if (first.isResultDiscarded()) {
+                return;
+            }
+            names = new TreeSet<>();
+            stack = first;
             stack.advance();
         }
         names.addAll(missing);

@@ -1,15 +1,10 @@
 package kontor.kernel.run.replay;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import kontor.kernel.model.RuleAnalysis;
-import java.lang.classfile.Opcode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.DiscontinuedInstruction;
@@ -29,8 +24,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kontor.kernel.model.RuleAnalysis;
 import kontor.sdk.builtin.API;
 import org.jspecify.annotations.Nullable;
 
@@ -78,23 +76,28 @@ final class MethodCode {
             return null;
         }
         var declared = declaredIn(type, files).get(signature);
- return declared == null ? of(type.getSuperclass(), signature, files) : declared; }
+        return declared == null ? of(type.getSuperclass(), signature, files) : declared;
+    }
 
- private static Map<String, MethodCode> declaredIn(Class<?> type, RuleAnalysis files) {
-  var known = METHODS.get(type);
-  var file = known.get() == null ? files.classFile(type) : null;
-  if (file != null) {
-    known.compareAndSet(null, ClassFile.of().parse(file).methods().stream().filter(method -> method.code().isPresent())
-      .map(method -> new MethodCode(type, method)).collect(Collectors.toMap(code -> code.signature, code -> code)));
-  }
-  return Objects.requireNonNullElse(known.get(), Map.of());
- }
+    private static Map<String, MethodCode> declaredIn(Class<?> type, RuleAnalysis files) {
+        var known = METHODS.get(type);
+        var file = known.get() == null ? files.classFile(type) : null;
+        if (file != null) {
+            known.compareAndSet(
+                    null,
+                    ClassFile.of().parse(file).methods().stream()
+                            .filter(method -> method.code().isPresent())
+                            .map(method -> new MethodCode(type, method))
+                            .collect(Collectors.toMap(code -> code.signature, code -> code)));
+        }
+        return Objects.requireNonNullElse(known.get(), Map.of());
+    }
 
- /** Whether the result of the call at this index is dropped at once. */
- boolean discards(int index) {
-   var next = at(index + 1).opcode();
-   return next == Opcode.POP || (next == Opcode.CHECKCAST && discards(index + 1));
- }
+    /** Whether the result of the call at this index is dropped at once. */
+    boolean discards(int index) {
+        var next = at(index + 1).opcode();
+        return next == Opcode.POP || (next == Opcode.CHECKCAST && discards(index + 1));
+    }
 
     // The accessors of the one built-in reply with a secret are followed like those of a business.
     static boolean isFollowed(Class<?> type) {

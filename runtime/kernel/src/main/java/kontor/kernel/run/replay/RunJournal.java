@@ -206,8 +206,8 @@ public final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
-lostSecrets.advance();
-var before = replay(index, kind, target, request, check);
+        lostSecrets.advance();
+        var before = replay(index, kind, target, request, check);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
     }

@@ -1,6 +1,5 @@
 package kontor.kernel.run.replay;
 
-import kontor.kernel.model.RuleAnalysis;
 import static kontor.kernel.run.replay.TaintState.taintOf;
 
 import java.lang.classfile.Instruction;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.SecretParts;
 import kontor.kernel.run.replay.TaintState.Taint;
 import kontor.kernel.run.replay.TaintState.Value;
@@ -45,7 +45,7 @@ final class TaintFlow {
 
     private final Set<MethodCode> calling = new HashSet<>();
     private final RuleAnalysis files;
-private int calls;
+    private int calls;
 
     /** Whether paths continue through steps. They need not once every step is reported. */
     boolean passesSteps;
@@ -53,9 +53,11 @@ private int calls;
     /** Is set when a path has a secret as an operand. */
     boolean hasRead;
 
-    TaintFlow(RuleAnalysis files) { this.files = files; }
+    TaintFlow(RuleAnalysis files) {
+        this.files = files;
+    }
 
-/** The states that paths through a method reach. That of its exit has nothing but the result on its stack. */
+    /** The states that paths through a method reach. That of its exit has nothing but the result on its stack. */
     static final class Paths {
         final Map<Integer, TaintState> before = new HashMap<>();
         private final TreeSet<Integer> open = new TreeSet<>();

@@ -1,11 +1,11 @@
 package kontor.kernel.run.replay;
 
-import kontor.kernel.model.RuleAnalysis;
 import java.lang.StackWalker.Option;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.run.replay.TaintState.Taint;
 import kontor.kernel.run.replay.TaintState.Value;
 
@@ -18,7 +18,7 @@ final class TaintStack {
             StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.SHOW_HIDDEN_FRAMES));
 
     private final TaintFlow flow;
- private final RuleAnalysis files;
+    private final RuleAnalysis files;
 
     /** From the rule's body to the call of the step. */
     private List<Frame> frames = List.of();
@@ -54,15 +54,19 @@ final class TaintStack {
         }
     }
 
-    TaintStack(RuleAnalysis files) { this.files = files; this.flow = new TaintFlow(files); }
+    TaintStack(RuleAnalysis files) {
+        this.files = files;
+        this.flow = new TaintFlow(files);
+    }
 
-/** Whether the rule ignores the result of the current step. */
-boolean isResultDiscarded() {
- var sites = sites();
- return sites.isEmpty() || sites.getLast().code().discards(sites.getLast().index());
-}
+    /** Whether the rule ignores the result of the current step. */
+    boolean isResultDiscarded() {
+        var sites = sites();
+        return sites.isEmpty()
+                || sites.getLast().code().discards(sites.getLast().index());
+    }
 
-/** Moves the shadow to where the calling thread is. */
+    /** Moves the shadow to where the calling thread is. */
     void advance() {
         var sites = sites();
         flow.hasRead = false;

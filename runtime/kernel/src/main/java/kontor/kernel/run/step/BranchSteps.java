@@ -68,8 +68,8 @@ public final class BranchSteps {
         }
         var value = result.path(Branches.VALUE);
         var translated = form.hasChanged() ? BranchValues.translated(value, type, steps) : value;
-journal.lostSecrets().recorded(type, translated);
-return ResultChanges.read(value, translated, type, steps);
+        journal.lostSecrets().recorded(type, translated);
+        return ResultChanges.read(value, translated, type, steps);
     }
 
     /** The form of the results that the branches were started for, and that of the running code's class. */

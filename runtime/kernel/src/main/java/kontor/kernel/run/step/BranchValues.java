@@ -1,6 +1,5 @@
 package kontor.kernel.run.step;
 
-import kontor.kernel.run.replay.Steps;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -13,7 +12,7 @@ import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SecretParts;
 import kontor.kernel.run.replay.Excerpts;
-import kontor.kernel.run.replay.RunJournal;
+import kontor.kernel.run.replay.Steps;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,8 @@ final class BranchValues {
     }
 
     /** Returns a result of an earlier release in the names of a class. Code on trial must find all that it requires. */
-    static JsonNode translated(JsonNode value, Class<?> type, Steps steps) { var journal = steps.journal();
+    static JsonNode translated(JsonNode value, Class<?> type, Steps steps) {
+        var journal = steps.journal();
         var shape = new ResultShape(type);
         var own = shape.translated(value, steps.code());
         var lacking = shape.lacking(own);

@@ -2,9 +2,9 @@ package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
-import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Migrations;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
