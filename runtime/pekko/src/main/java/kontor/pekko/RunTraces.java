@@ -121,6 +121,7 @@ final class RunTraces {
             case Suspension.Next _, Suspension.AnyOf _ -> "next";
             case Suspension.Reply _ -> "ask";
             case Suspension.Each _ -> "each";
+            case Suspension.UndoBranches _ -> "undo";
             case Suspension.Branch branch -> branch.plan().first() ? "first" : "all";
         };
         over(how, null);

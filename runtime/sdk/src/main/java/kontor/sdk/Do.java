@@ -26,6 +26,7 @@ import kontor.sdk.words.AnyOf;
 import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Branching;
 import kontor.sdk.words.Command;
+import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.From;
@@ -387,6 +388,14 @@ public final class Do {
         Run.current().each(noun, where, body);
     }
 
+    /**
+     * Starts one child run for every matching entity, and chooses whether the completed ones are compensated together with this run. With
+     * {@link CompletedBranches#UNDO_WITH_PARENT}, it throws after the last row if any has not completed (KON-5150).
+     */
+    public static <E> void each(Noun<E> noun, Where<E> where, CompletedBranches completed, Body<E> body) {
+        Run.current().each(noun, where, completed, body);
+    }
+
     // --- own code
 
     /**
@@ -605,7 +614,7 @@ public final class Do {
      * Registers a compensation for the steps so far: {@code undo(() -> send($.Inventory.release, reservation))}.
      *
      * <p>If the run fails permanently, its compensations are executed in reverse order, as recorded steps of the run. A
-     * run that is cancelled manually is not compensated.
+     * cancelled run is compensated only on request. For one inside a branch, see {@link Branching#undoWithParent}.
      */
     public static void undo(Task compensation) {
         Run.current().undo(compensation);

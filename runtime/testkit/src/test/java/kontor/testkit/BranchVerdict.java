@@ -41,6 +41,7 @@ final class BranchVerdict {
                 marksAreRight(run, steps, marks.getOrDefault(run.id(), List.of()));
             }
         }
+        new SagaVerdict(simulation.store, marks).check();
         assertThat(FlowPermitsTest.rowsOf(simulation.store, Simulation.SHAPE.shards()))
                 .as("permits")
                 .isEmpty();

@@ -68,7 +68,12 @@ class PlantedBugsTest {
                 "shard/Incarnation",
                 "durableSoon().thenApply(_ -> answer)",
                 "CompletableFuture.completedStage(answer)"),
-        STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall");
+        STAMP_OF_THE_WALL_CLOCK("message/LogicalClock", "last.plusNanos(1)", "wall"),
+        SAGA_VISIT_LOST_IN_A_CRASH("shard/PageVisits", "open(visiting, out);", ""),
+        SAGA_THAT_DOES_NOT_WAIT(
+                "shard/HeldRuns", "visit.tried.add(run.id());", "visits.done(run.id(), visit, now, out);"),
+        SAGA_FAILURE_THAT_IS_NOT_REPORTED("shard/HeldRuns", "undo.failed() + 1", "undo.failed()"),
+        SAGA_WITH_ITS_FIRST_PAGE_ONLY("shard/EachSteps", "2 * next + 1", "1");
 
         final String file;
         final String right;
@@ -85,7 +90,8 @@ class PlantedBugsTest {
     @EnumSource(Bug.class)
     void isFoundWithinTheSeedsOfABuild(Bug bug) throws Exception {
         new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
-            var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod("simulate", long.class);
+            var scenario = bug.name().startsWith("SAGA_") ? "simulateSagas" : "simulate";
+            var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod(scenario, long.class);
             simulate.setAccessible(true);
             assertThatThrownBy(() -> {
                         for (long i = 0; i < SimulatorTest.SEEDS; i++) {

@@ -41,10 +41,21 @@ class SimulatorTest {
     }
 
     @Test
+    @Simulator
+    void branchesStandOrFallWithTheirParentWhateverHappens() {
+        Seeds.first(SEEDS / 10).stream().parallel().forEach(SimulatorTest::simulateSagas);
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 0; seed < 5; seed++) {
             assertThat(simulate(seed)).isEqualTo(simulate(seed)).isNotEqualTo(simulate(seed + 1));
         }
+    }
+
+    static void simulateSagas(long seed) {
+        var model = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
+        simulate(seed, new Simulation(model, seed, Sagas.VERBS));
     }
 
     /** Runs and checks a seed; returns all that happened. */

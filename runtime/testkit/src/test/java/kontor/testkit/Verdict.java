@@ -35,14 +35,24 @@ final class Verdict {
      * answering run was cancelled.
      */
     private static final Map<String, List<String>> FAILURES = Map.of(
-            "Playground.refused", List.of("KON-2500"),
-            "Playground.claimed", List.of("KON-2409"),
-            "Playground.regretted", List.of("KON-2500", "KON-5002"),
-            "Playground.toggled", List.of("KON-2409", "KON-2404", "KON-2410"),
-            "Playground.swept", List.of("KON-5150"),
-            "Forks.gathered", List.of("KON-2500", "KON-2501", "KON-2530", "KON-2531"),
-            "Forks.raced", List.of("KON-2500", "KON-2530", "KON-2531"),
-            "Playground.wondered", List.of("KON-2501"));
+            "Playground.refused",
+            List.of("KON-2500"),
+            "Playground.claimed",
+            List.of("KON-2409"),
+            "Playground.regretted",
+            List.of("KON-2500", "KON-5002"),
+            "Playground.toggled",
+            List.of("KON-2409", "KON-2404", "KON-2410"),
+            "Playground.swept",
+            List.of("KON-5150"),
+            "Forks.gathered",
+            List.of("KON-2500", "KON-2501", "KON-2530", "KON-2531"),
+            "Sagas.book",
+            List.of("KON-2500", "KON-2530", "KON-2531", "KON-5107", "KON-5150"),
+            "Forks.raced",
+            List.of("KON-2500", "KON-2530", "KON-2531"),
+            "Playground.wondered",
+            List.of("KON-2501"));
 
     private final Simulation simulation;
     private final List<LoggedMessage> messages;

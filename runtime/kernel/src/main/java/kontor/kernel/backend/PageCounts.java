@@ -9,7 +9,7 @@ import kontor.kernel.shard.ShardSnapshot.OpenPage;
  * The numbers of runs on a page of an {@code each}. A run that ended because its person was forgotten is in none of them.
  *
  * @param open runs that have not ended
- * @param completed runs that completed
+ * @param completed runs that completed, or that only await their parent
  * @param failed runs that ended otherwise
  */
 public record PageCounts(int open, int completed, int failed) {
@@ -29,10 +29,10 @@ public record PageCounts(int open, int completed, int failed) {
         if (run.endedWithItsPerson()) {
             return this;
         }
-        if (!run.state().ended()) {
+        if (!run.state().ended() && !run.awaitsParent()) {
             return new PageCounts(open + change, completed, failed);
         }
-        return run.state() == RunState.COMPLETED
+        return run.state() == RunState.COMPLETED || run.awaitsParent()
                 ? new PageCounts(open, completed + change, failed)
                 : new PageCounts(open, completed, failed + change);
     }

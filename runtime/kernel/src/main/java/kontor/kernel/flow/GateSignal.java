@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
+import kontor.kernel.message.RowFailure;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** A signal between the shard of a run and the shard of a gate. The outbox delivers it exactly once and in order. */
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = GateSignal.Follow.class, name = "follow"),
     @JsonSubTypes.Type(value = GateSignal.Inherit.class, name = "inherit"),
     @JsonSubTypes.Type(value = GateSignal.Relay.class, name = "relay"),
+    @JsonSubTypes.Type(value = GateSignal.Visit.class, name = "visit"),
+    @JsonSubTypes.Type(value = GateSignal.Visited.class, name = "visited"),
+    @JsonSubTypes.Type(value = GateSignal.Held.class, name = "held"),
     @JsonSubTypes.Type(value = GateSignal.Supersede.class, name = "supersede"),
     @JsonSubTypes.Type(value = GateSignal.Settle.class, name = "settle")
 })
@@ -81,7 +86,7 @@ public sealed interface GateSignal {
     /** To a run: the command of this step, or one that it has led to, waits for a permit. */
     record Yield(String run, int step) implements GateSignal {}
 
-    /** A signal between the runs of a batch. It waits as a {@link Notice} until its run has been read. */
+    /** A signal between the runs of a batch, or between parent and child. It waits as a {@link Notice} until its run has been read. */
     sealed interface InBatch extends GateSignal {
         /** The run that it is for. */
         String run();
@@ -116,6 +121,42 @@ public sealed interface GateSignal {
     record Relay(String run, List<Member> heirs, OperationRecord operation, String asker, int shard)
             implements InBatch {}
 
+    /**
+     * To a page of branches or rows that await their parent: they complete, or with {@code undo} they compensate.
+     *
+     * @param shard the parent's shard
+     * @param lanes how many pages are visited at a time, and so the distance to the page that follows this one
+     */
+    @ApiStatus.Internal
+    record Visit(
+            String parent,
+            int shard,
+            int step,
+            int page,
+            int lanes,
+            @Nullable Compensation undo) implements GateSignal {
+        /** The cancellation for the runs, the parent's step that waits for them, and the failures in this lane so far. */
+        @ApiStatus.Internal
+        public record Compensation(OperationRecord operation, int step, int failed, List<RowFailure> failures) {}
+
+        /** Returns the visit of a page in the same lane. */
+        public Visit at(int other, @Nullable Compensation progress) {
+            return new Visit(parent, shard, step, other, lanes, progress);
+        }
+    }
+
+    /** To a parent: a visit is over. */
+    @ApiStatus.Internal
+    record Visited(Visit visit) implements GateSignal {}
+
+    /**
+     * To a parent: a child of this step, on this shard, awaits it. Back to the child: it completes.
+     *
+     * @param retried whether an operator has just let the child do its work, perhaps after the parent's compensation
+     */
+    @ApiStatus.Internal
+    record Held(String run, String child, int shard, int step, boolean retried) implements InBatch {}
+
     /** The run that executes a batch. {@code generation} is its place in the list, which rises when the batch is handed on. */
     record Leader(String run, int shard, int generation) {}
 
@@ -133,7 +174,8 @@ public sealed interface GateSignal {
             case Admit admit -> bytes(admit.batch());
             case Inherit inherit -> bytes(inherit.heirs()) + WriteSizes.step(inherit.step());
             case Relay relay -> bytes(relay.heirs());
-            case Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
+            case Visit _, Visited _ -> 400;
+            case Held _, Leave _, Absorb _, Requeue _, Yield _, Follow _, Supersede _, Settle _ -> 200;
         };
     }
 

@@ -48,7 +48,9 @@ public final class Erasure {
         }
         var leavesWork = persons.hasDeclared()
                 || hasLostOnlyBranch(message, steps)
-                || steps.stream().anyMatch(step -> StepKind.FORGET.is(step) || StepKind.UNDO.is(step));
+                || steps.stream()
+                        .anyMatch(step ->
+                                StepKind.FORGET.is(step) || StepKind.of(step).registersUndo());
         return leavesWork
                 ? new Outcome.Refused(
                         RUN_FAILED,

@@ -71,7 +71,7 @@ public final class Branches {
 
     /** Returns the outcome of a branch that has ended. */
     public static Outcome outcome(RunRecord branch) {
-        if (branch.state() == RunState.COMPLETED) {
+        if (branch.state() == RunState.COMPLETED || branch.awaitsParent()) {
             return new Done(Json.of(branch.result()));
         }
         return branch.error() == null

@@ -3,6 +3,7 @@ package kontor.kernel.run;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.OperationRecord.Undoing;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
@@ -15,6 +16,9 @@ import org.jetbrains.annotations.ApiStatus;
 public final class Cancellations {
     private static final Refused UNDONE =
             new Refused(Code.CANCELLED_WITH_UNDO, "the run was cancelled with undo, which executes its compensations");
+
+    private static final Refused WITH_PARENT =
+            new Refused(Code.BRANCH_STOPPED, "its parent was compensated, and this run with it");
 
     private Cancellations() {}
 
@@ -35,7 +39,18 @@ public final class Cancellations {
 
     /** Returns the error with which such a run compensates. */
     public static Refused reason(RunRecord run) {
-        return ofOperators(run).isEmpty() ? Branches.NOT_NEEDED : UNDONE;
+        if (!ofOperators(run).isEmpty()) {
+            return UNDONE;
+        }
+        return run.pendingCancellations().stream().anyMatch(one -> one.undo() != null)
+                ? WITH_PARENT
+                : Branches.NOT_NEEDED;
+    }
+
+    /** Whether an operator has ever cancelled a run without undo. */
+    public static boolean anyWithoutUndo(RunRecord run) {
+        return run.operations().stream()
+                .anyMatch(one -> one.asked() == Operation.CANCEL && !Branches.isStopper(run, one));
     }
 
     /** Whether a run ends as cancelled once it has compensated for this error. */

@@ -39,6 +39,7 @@ import kontor.kernel.run.step.BranchCall;
 import kontor.kernel.run.step.BranchSteps;
 import kontor.kernel.run.step.EntitySteps;
 import kontor.kernel.run.step.FileSteps;
+import kontor.kernel.run.step.JointUndoSteps;
 import kontor.kernel.run.step.MessageSteps;
 import kontor.kernel.run.step.ModelSteps;
 import kontor.kernel.run.step.OwnStep;
@@ -78,6 +79,7 @@ import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Branching;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
+import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
@@ -345,9 +347,16 @@ public final class KernelRun implements Run {
 
     @Override
     public <E> void each(Noun<E> noun, Where<E> where, Body<E> body) {
+        each(noun, where, CompletedBranches.KEEP, body);
+    }
+
+    @Override
+    public <E> void each(Noun<E> noun, Where<E> where, CompletedBranches completed, Body<E> body) {
         var model = noun(noun.name());
         var filter = Filters.of(model, where);
-        steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
+        JointUndoSteps.register(completed, steps);
+        var summary = steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
+        JointUndoSteps.requireRows(completed, summary);
     }
 
     @Override

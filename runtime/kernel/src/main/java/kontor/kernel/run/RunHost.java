@@ -226,6 +226,10 @@ public interface RunHost {
 
         /** The run waits for the branches of an {@code all} or {@code first}, at most until a time. */
         record Branch(int step, BranchPlan plan, @Nullable Instant until) implements Suspension {}
+
+        /** The run waits until the branches or rows of an earlier step have compensated. */
+        @ApiStatus.Internal
+        record UndoBranches(int step, JointUndo branches) implements Suspension {}
     }
 
     /** How an attempt ends. */

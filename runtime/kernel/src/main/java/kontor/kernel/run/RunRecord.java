@@ -10,6 +10,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -295,6 +296,12 @@ public record RunRecord(
                 .filter(one -> one.operation() == Operation.CANCEL)
                 .toList()
                 .reversed();
+    }
+
+    /** Whether the run is a branch or row that has its result, and stays open because its parent may still compensate it. */
+    @ApiStatus.Internal
+    public boolean awaitsParent() {
+        return state == RunState.WAITING && error != null && Code.AWAITS_PARENT.is(error.code());
     }
 
     /** Whether the run has ended because its person was forgotten. That is no failure, of it or of its parent. */

@@ -78,6 +78,10 @@ public enum StepKind {
 
     /** Registers a compensation. */
     UNDO("undo", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
+    /** Registers the compensation of the branches or rows that the next step starts. */
+    UNDO_BRANCHES("undoBranches", Request.OWN, Answer.OWN, Repeated.NEVER, Shown.AS_RULE),
+    /** Waits until they have compensated. A repetition only continues those that have not. */
+    BRANCHES_UNDONE("branchesUndone", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     /** The {@linkplain Undo marker} while the compensations run. */
     UNDOING("undoing", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
     /** The marker once they are done. */
@@ -213,6 +217,12 @@ public enum StepKind {
                         .toList();
             default -> List.of();
         };
+    }
+
+    /** Whether the step registers a compensation. */
+    @ApiStatus.Internal
+    public boolean registersUndo() {
+        return this == UNDO || this == UNDO_BRANCHES;
     }
 
     /** Whether the step may change something beyond its own run. */

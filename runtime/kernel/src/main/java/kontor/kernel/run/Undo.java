@@ -77,7 +77,9 @@ public final class Undo {
 
     /** Returns the number of compensations that a run has registered and not finished. */
     public static int pending(List<StepRecord> steps) {
-        return (int) unreversed(steps).stream().filter(StepKind.UNDO::is).count();
+        return (int) unreversed(steps).stream()
+                .filter(step -> StepKind.of(step).registersUndo())
+                .count();
     }
 
     @ApiStatus.Internal

@@ -27,6 +27,7 @@ final class Attempts {
     private final Runs runs;
     private final RunCompletion completion;
     private final Coordinator coordinator;
+    private final PageVisits visits;
 
     Attempts(
             ShardContext context,
@@ -37,7 +38,9 @@ final class Attempts {
             EachSteps each,
             Runs runs,
             RunCompletion completion,
-            Coordinator coordinator) {
+            Coordinator coordinator,
+            PageVisits visits) {
+        this.visits = visits;
         this.coordinator = coordinator;
         this.context = context;
         this.outbox = outbox;
@@ -147,6 +150,10 @@ final class Attempts {
             case Suspension.Each(var step, var noun, var where) -> {
                 runs.suspendAs(loaded, Input.WAIT, null, out);
                 each.open(run, step, EachState.initial(noun, where), Moment.of(now), out);
+            }
+            case Suspension.UndoBranches(var step, var branches) -> {
+                runs.suspendAs(loaded, Input.WAIT, null, out);
+                visits.undo(loaded.run, step, branches, Moment.of(now), out);
             }
             case Suspension.Branch(var step, var plan, var until) -> {
                 runs.suspendAs(loaded, Input.WAIT, until, out);

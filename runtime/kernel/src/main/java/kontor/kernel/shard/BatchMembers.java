@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.time.Instant;
 import java.util.List;
+import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.GateSignal.Follow;
 import kontor.kernel.flow.GateSignal.Inherit;
 import kontor.kernel.flow.GateSignal.Leader;
@@ -28,6 +29,7 @@ final class BatchMembers {
     private final SuspendedRuns suspended;
     private final Operations operations;
     private final UnusedBranches unused;
+    private final HeldRuns held;
 
     BatchMembers(
             ShardContext context,
@@ -38,7 +40,9 @@ final class BatchMembers {
             Runs runs,
             SuspendedRuns suspended,
             Operations operations,
-            UnusedBranches unused) {
+            UnusedBranches unused,
+            HeldRuns held) {
+        this.held = held;
         this.unused = unused;
         this.context = context;
         this.outbox = outbox;
@@ -56,6 +60,7 @@ final class BatchMembers {
             case null -> false;
             case Follow follow -> read != null && follow(read, follow, now, out);
             case Inherit inherit -> inherit(read, inherit, now, out);
+            case GateSignal.Held child -> held.asked(read, child, Moment.of(now), out);
             case Relay relay when UnusedBranches.concerns(relay) -> unused.loaded(read, relay, Moment.of(now), out);
             case Relay relay -> relayed(read, relay, now, out);
         };

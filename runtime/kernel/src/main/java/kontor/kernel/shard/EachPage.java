@@ -9,6 +9,7 @@ import kontor.kernel.Names;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param ids the rows
  * @param code the code that the parent follows; null in a page of a version without releases
  * @param branch whether its only row is a branch of an {@code all} or {@code first}; the id is then the item's place
+ * @param joint whether its runs are compensated together with their parent
  */
 public record EachPage(
         String parent,
@@ -46,9 +48,28 @@ public record EachPage(
         @Nullable String row,
         List<String> ids,
         RunHost.@Nullable Choice code,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean joint) {
     /** The type of the message that carries a page. */
     public static final String TYPE = Names.PAGE;
+
+    /** Creates a page whose completed runs are kept. */
+    public EachPage(
+            String parent,
+            int shard,
+            int step,
+            int page,
+            String rule,
+            Message message,
+            @Nullable List<StepRecord> prefix,
+            Instant startedAt,
+            @Nullable EachPage within,
+            @Nullable String row,
+            List<String> ids,
+            RunHost.@Nullable Choice code,
+            boolean branch) {
+        this(parent, shard, step, page, rule, message, prefix, startedAt, within, row, ids, code, branch, false);
+    }
 
     /** Creates a page of an {@code each}. */
     public EachPage(
@@ -91,19 +112,39 @@ public record EachPage(
                 : run.startedAt();
         var message = root(parent.message()).withoutData();
         var code = new RunHost.Choice(run.release().inherited(), run.fingerprint());
+        boolean joint = JointUndo.registration(parent.steps(), step) != null;
         return new EachPage(
-                run.id(), run.shard(), step, page, run.rule(), message, null, began, null, run.row(), ids, code);
+                run.id(),
+                run.shard(),
+                step,
+                page,
+                run.rule(),
+                message,
+                null,
+                began,
+                null,
+                run.row(),
+                ids,
+                code,
+                false,
+                joint);
     }
 
     /** Returns the page of the same step that starts the branch of an item. */
     EachPage ofBranch(int item) {
         var only = List.of(Integer.toString(item));
-        return new EachPage(parent, shard, step, item, rule, message, prefix, startedAt, within, row, only, code, true);
+        return new EachPage(
+                parent, shard, step, item, rule, message, prefix, startedAt, within, row, only, code, true, joint);
     }
 
     /** Whether a message starts a branch. */
     public static boolean isBranch(Message message) {
         return message.type().equals(TYPE) && message.data().path("branch").asBoolean();
+    }
+
+    /** Whether a message starts runs that are compensated together with their parent. */
+    static boolean isJoint(Message message) {
+        return message.type().equals(TYPE) && message.data().path("joint").asBoolean();
     }
 
     /** Returns the message itself or, for a page of an {@code each}, the outermost parent's message. */
@@ -147,6 +188,6 @@ public record EachPage(
         var steps = new ArrayList<>(above == null || above.prefix() == null ? List.of() : above.prefix());
         run.steps().stream().filter(one -> one.index() <= step).forEach(steps::add);
         return new EachPage(
-                parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids, code, branch);
+                parent, shard, step, page, rule, run.message(), steps, startedAt, above, row, ids, code, branch, joint);
     }
 }

@@ -19,6 +19,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Branches.Stop;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.sdk.spi.Code;
@@ -173,6 +174,7 @@ final class EachSteps {
             return;
         }
         each.reading = false;
+        notePages(parent, each, out);
         var named = EachPage.naming(parent, step, each.state.nextPage(), ids);
         var template = new Template(named, keysOf(parent), parent.message().depth() + 1);
         var page = isSmall(parent) ? named.carrying(parent, null) : named;
@@ -189,6 +191,20 @@ final class EachSteps {
             post(template.message(page, now.date()), now, out);
         }
         advance(open.get(key(each.run, each.step)), now, out);
+    }
+
+    // The number doubles, because each change makes the reads of the parent stale.
+    private void notePages(ActiveRun parent, OpenStep each, Out out) {
+        var registration = JointUndo.registration(parent.steps(), each.step);
+        int next = each.state.nextPage();
+        if (registration != null && JointUndo.of(registration).pages() <= next) {
+            var plan = each.state.branches();
+            var pages = plan == null
+                    ? new JointUndo(each.step, 2 * next + 1, pagesInFlight)
+                    : new JointUndo(each.step, plan.count(), plan.atOnce());
+            out.event(new ShardEvent.Stepped(each.run, List.of(pages.notedIn(registration))));
+            reads.changed(each.run);
+        }
     }
 
     /** Returns the keys that the rows of a run's {@code each} inherit; null if they need none. */

@@ -64,7 +64,7 @@ final class LoadedRun {
             open.remove(step.index());
         }
         switch (StepKind.of(step)) {
-            case UNDO -> undos = true;
+            case UNDO, UNDO_BRANCHES -> undos = true;
             case UNDOING -> compensationMarker = step;
             case PAYLOADS -> handled = BatchSteps.handled(step);
             case UNDONE, BATCH -> {
@@ -108,6 +108,7 @@ final class LoadedRun {
         return compensationMarker == null
                 && run.state() != RunState.BLOCKED
                 && !run.state().ended()
+                && !run.awaitsParent()
                 && (start == Start.INTERRUPTED
                         || switch (lastKind) {
                             case ASK -> true;

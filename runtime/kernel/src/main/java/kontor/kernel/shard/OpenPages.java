@@ -52,6 +52,15 @@ final class OpenPages {
                         .toList();
     }
 
+    /** Counts a run as open again that was counted as completed. */
+    void reopened(RunRecord run) {
+        var page = pages.get(run.message());
+        if (page != null) {
+            page.open++;
+            page.completed--;
+        }
+    }
+
     /** Counts a run that has ended. Returns the report of its page if it was the last run, otherwise null. */
     @Nullable
     Report ended(RunRecord run, boolean hasUndos) {

@@ -295,8 +295,8 @@ final class Passes {
             switch (row) {
                 case GateEntry entry -> gates.recover(entry);
                 case Notice notice -> notices.recover(notice);
-                case TransactionRow _ -> {
-                    // Coordinator and Participants recover these.
+                case TransactionRow _, FlowRow.Visiting _ -> {
+                    // Coordinator, Participants and PageVisits recover these.
                 }
                 case Pass pass -> {
                     passes.recover(pass);

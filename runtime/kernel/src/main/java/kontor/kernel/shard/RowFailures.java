@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.sdk.spi.Code;
@@ -20,7 +21,10 @@ final class RowFailures {
         long failed = 0;
         var failures = new ArrayList<JsonNode>();
         for (var step : steps) {
-            if (StepKind.EACH.is(step) && step.outcome() instanceof Done(var result)) {
+            // Rows that are compensated with their parent have thrown in its code.
+            if (StepKind.EACH.is(step)
+                    && JointUndo.registration(steps, step.index()) == null
+                    && step.outcome() instanceof Done(var result)) {
                 failed += result.path("failed").asLong();
                 all += result.path("failed").asLong() + result.path("completed").asLong();
                 result.path("failures").forEach(failures::add);

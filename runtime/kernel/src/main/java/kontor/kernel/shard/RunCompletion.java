@@ -3,6 +3,8 @@ package kontor.kernel.shard;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -15,6 +17,7 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunRecord;
@@ -33,6 +36,10 @@ final class RunCompletion {
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
 
+    private static final Refused HELD = new Refused(
+            Code.AWAITS_PARENT,
+            "its work is done; it completes when its parent ends, or is compensated together with it");
+
     private final ShardContext context;
     private final Outbox outbox;
     private final PendingReads reads;
@@ -40,6 +47,7 @@ final class RunCompletion {
     private final Batches batches;
     private final Runs runs;
     private final Ticks ticks;
+    private final PageVisits visits;
 
     RunCompletion(
             ShardContext context,
@@ -48,7 +56,9 @@ final class RunCompletion {
             OpenPages pages,
             Batches batches,
             Runs runs,
-            Ticks ticks) {
+            Ticks ticks,
+            PageVisits visits) {
+        this.visits = visits;
         this.context = context;
         this.outbox = outbox;
         this.reads = reads;
@@ -69,7 +79,11 @@ final class RunCompletion {
                 // A rule that answers a caller completes regardless. Any other run fails, and names the rows that did
                 // not complete.
                 var rows = answers(loaded) ? null : RowFailures.of(loaded.steps);
-                end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
+                if (rows == null && loaded.hasUndos() && EachPage.isJoint(loaded.message)) {
+                    hold(loaded, value, now, out);
+                } else {
+                    end(loaded, rows == null ? Input.COMPLETE : Input.FAIL, rows, value, now, out);
+                }
             }
             case End.Stopped(var code, var detail, var trace) ->
                 failed(loaded, new Refused(code, detail).at(trace), now, out);
@@ -186,6 +200,36 @@ final class RunCompletion {
         runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
         reportToPage(loaded, now, out);
         ticks.ended(loaded.run, now, out);
+        visits.changed(loaded.run.id(), out);
+        // A failed run may still be retried, or cancelled with undo.
+        if (state != RunState.FAILED) {
+            visits.keep(loaded, now, out);
+        }
+    }
+
+    /** Keeps a child open that its parent may still compensate, so that the store retains its steps and its release. */
+    private void hold(LoadedRun loaded, JsonNode value, Moment now, Out out) {
+        loaded.run = loaded.run.with(RunState.RUNNING, null, null, HELD, value);
+        runs.suspendAs(loaded, Input.WAIT, now.date().plus(Retention.FAILED), out);
+        // For its gates and its page, it has completed.
+        loaded.run = loaded.run.ended(RunState.COMPLETED, now.date(), null, value);
+        runs.leave(loaded, Status.SUSPENDED, now.clock(), out);
+        reportToPage(loaded, now, out);
+        if (!loaded.run.operations().isEmpty()) {
+            askParent(loaded, true, now, out);
+        }
+    }
+
+    /** Handles the timer of such a child: a failed parent that nobody attends to never tells it anything. */
+    void holdFurther(LoadedRun loaded, Moment now, Out out) {
+        runs.suspendAs(loaded, Input.WAIT, now.date().plus(Retention.FAILED), out);
+        askParent(loaded, false, now, out);
+    }
+
+    private void askParent(LoadedRun loaded, boolean retried, Moment now, Out out) {
+        var page = Objects.requireNonNull(EachPage.in(loaded.message));
+        var held = new GateSignal.Held(page.parent(), loaded.run.id(), context.shard(), page.step(), retried);
+        outbox.signal(page.shard(), held, now.clock(), out);
     }
 
     private JsonNode withoutSecrets(Message message, @Nullable RuleModel rule, JsonNode value) {
@@ -231,6 +275,9 @@ final class RunCompletion {
     }
 
     void endCancelled(LoadedRun loaded, Moment now, Out out) {
+        if (loaded.run.awaitsParent()) {
+            pages.reopened(loaded.run);
+        }
         if (!compensatesIfWanted(loaded, now, out)) {
             withdrawTask(loaded, now, out);
             end(loaded, Input.CANCEL, null, null, now, out);
@@ -265,6 +312,7 @@ final class RunCompletion {
         var dismissed = run.ended(RunState.CANCELLED, now.date(), run.error(), run.result());
         reads.changed(run.id());
         out.event(new ShardEvent.Moved(dismissed));
+        visits.keep(loaded, now, out);
     }
 
     /** Cancels the runs of a page that have not ended. A run that is not in memory is cancelled when it is read. */

@@ -104,6 +104,10 @@ public sealed interface ShardCommand {
     /** The run that {@link Effect.Load} asked for is {@code missing}, or the store has failed. */
     record NotLoaded(String run, boolean missing) implements ShardCommand {}
 
+    /** The runs of a page, for an {@link Effect.Load} with the page's key. */
+    @ApiStatus.Internal
+    record RunsOfPage(String key, List<String> runs) implements ShardCommand {}
+
     /** The next ids of an {@code each}, as requested by {@link Effect.ReadPage}. */
     record PageRead(ActiveRun parent, int step, List<String> ids) implements ShardCommand {}
 

@@ -50,6 +50,7 @@ public final class ShardMachine {
     private final Notices notices;
     private final Passes passes;
     private final EachSteps each;
+    private final PageVisits visits;
     private final Runs runs;
     private final Inbox inbox;
     private final Ticks ticks;
@@ -57,6 +58,7 @@ public final class ShardMachine {
     private final Attempts attempts;
     private final UnusedBranches unused;
     private final SuspendedRuns suspended;
+    private final HeldRuns held;
     private final Operations operations;
     private final BatchMembers members;
 
@@ -105,15 +107,17 @@ public final class ShardMachine {
         var batches = new Batches(outbox, reads, waiters, table);
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
+        visits = new PageVisits(context, outbox, reads, each);
         runs = new Runs(context, backlog, reads, waiters, table, passes, batches, coordinator);
         inbox = new Inbox(context, waiters, pages, runs, participants, settings.maxRuns());
         ticks = new Ticks(context, inbox, snapshot);
-        completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks);
-        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator);
+        completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks, visits);
+        attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
         unused = new UnusedBranches(context, outbox, notices, completion);
         suspended = new SuspendedRuns(context, reads, table, passes, batches, each, runs, completion, unused);
+        held = new HeldRuns(outbox, visits, runs, completion, suspended);
         operations = new Operations(context, reads, batches, runs, completion, suspended);
-        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations, unused);
+        members = new BatchMembers(context, outbox, table, notices, batches, runs, suspended, operations, unused, held);
     }
 
     /**
@@ -145,6 +149,7 @@ public final class ShardMachine {
         participants.recover(snapshot.flow(), now, out);
         coordinator.recover(snapshot.flow(), now, out);
         passes.recover(snapshot.flow(), now, out);
+        visits.recover(snapshot.flow(), out);
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> context.clock().observe(waiting.since()));
@@ -231,6 +236,7 @@ public final class ShardMachine {
             case ShardCommand.Woken(var due) -> woken(due);
             case ShardCommand.Loaded(var run) -> loaded(run, now, out);
             case ShardCommand.NotLoaded(var run, var missing) -> notLoaded(run, missing, now, out);
+            case ShardCommand.RunsOfPage(var key, var ids) -> visits.read(key, ids, Moment.of(now), out);
             case ShardCommand.PageRead(var parent, var step, var ids) ->
                 each.read(parent, step, ids, Moment.of(now), out);
             case ShardCommand.PageRefused(var run, var step, var refusal) ->
@@ -309,7 +315,8 @@ public final class ShardMachine {
         if (active.run().state().ended()) {
             waiters.ended(run, out);
         }
-        if (members.loaded(run, active, now, out)) {
+        if (members.loaded(run, active, now, out) || held.loaded(run, active, Moment.of(now), out)) {
+            visits.changed(run, out);
             operations.readAgain(run, now, out);
         } else if (!operations.loaded(active, now, out)) {
             suspended.wake(active, now, out);
@@ -332,6 +339,7 @@ public final class ShardMachine {
         } else if (reads.isCurrent(run, out)) {
             operations.refuse(run, noRun(run), out);
             members.loaded(run, null, now, out);
+            held.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
             backlog.finished(run);
         }
@@ -369,6 +377,8 @@ public final class ShardMachine {
             case GateSignal.Supersede supersede -> debounces.supersede(supersede, now, out);
             case GateSignal.Settle settle -> debounces.settle(settle, now, out);
             case GateSignal.InBatch forRun -> notices.add(forRun, out);
+            case GateSignal.Visit visit -> visits.arrived(visit, out);
+            case GateSignal.Visited(var visit) -> visits.visited(visit, Moment.of(now), out);
             case GateSignal.Yield(var run, var step) -> attempts.giveWay(run, step, now, out);
         }
     }

@@ -25,8 +25,17 @@ public final class ShardQueries {
         this.store = store;
     }
 
-    /** Reads a suspended run. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
+    /** Reads a suspended run, or the runs of a page. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
     public CompletionStage<ShardCommand> load(String run) {
+        if (run.startsWith(PageVisits.KEY)) {
+            return store.message(Message.RUNS, run.substring(PageVisits.KEY.length()))
+                    .thenApply(found -> new ShardCommand.RunsOfPage(
+                            run,
+                            found.stream()
+                                    .flatMap(page -> page.runs().stream())
+                                    .map(one -> one.id())
+                                    .toList()));
+        }
         return store.parked(run)
                 .thenApply(found -> found.isPresent()
                         ? new ShardCommand.Loaded(found.get())

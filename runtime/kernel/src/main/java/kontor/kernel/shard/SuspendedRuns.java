@@ -9,6 +9,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Cancellations;
+import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -182,6 +183,8 @@ final class SuspendedRuns {
     void endPause(ActiveRun active, Moment now, Out out) {
         if (active.run().state() == RunState.RETRYING) {
             retry(active, active.run().attempts() + 1, now.clock(), out);
+        } else if (active.run().awaitsParent()) {
+            completion.holdFurther(toEnd(active), now, out);
         } else if (!stopsBranches(active, now, out)) {
             endWait(active, now, out);
         }
@@ -265,7 +268,10 @@ final class SuspendedRuns {
         for (var step : active.steps()) {
             if (step.outcome() == null && run.state() == RunState.WAITING) {
                 Runs.endWaits(run.id(), WaitKey.of(step), out);
-                if (undoes && context.model().mayUndo(run) && each.hasBranches(run.id(), step.index())) {
+                if (undoes
+                        && context.model().mayUndo(run)
+                        && each.hasBranches(run.id(), step.index())
+                        && JointUndo.registration(active.steps(), step.index()) == null) {
                     unused.abandoned(active, step.index(), now, out);
                 }
                 each.cancel(run.id(), step.index(), run.cancelledBy(), undoes, now, out);

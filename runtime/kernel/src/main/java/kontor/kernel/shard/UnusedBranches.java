@@ -7,6 +7,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.Branches;
+import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -69,14 +70,14 @@ final class UnusedBranches {
     /** Handles a request for the parent or the branch that has been read. Returns whether that has changed the run. */
     boolean loaded(@Nullable ActiveRun active, Relay relay, Moment now, Out out) {
         if (!relay.run().equals(relay.asker())) {
-            if (active == null || !leavesEffects(active.run(), active.steps())) {
+            if (active == null || !(leavesEffects(active.run(), active.steps()) || hasHeardOf(active, relay.asker()))) {
                 var passed = new Relay(relay.asker(), List.of(), relay.operation(), relay.asker(), relay.shard());
                 outbox.signal(relay.shard(), passed, now.clock(), out);
             }
             return false;
         }
         return active != null
-                && active.run().state() == RunState.COMPLETED
+                && (active.run().state() == RunState.COMPLETED || active.run().awaitsParent())
                 && completion.compensatesIfWanted(
                         new LoadedRun(
                                 active.run().operated(relay.operation()),
@@ -87,10 +88,16 @@ final class UnusedBranches {
                         out);
     }
 
+    // A branch that an operator has retried reports again after a crash, and its parent may use that result.
+    private static boolean hasHeardOf(ActiveRun parent, String branch) {
+        return parent.steps().stream()
+                .anyMatch(
+                        step -> StepKind.BRANCH.is(step) && Branches.runOf(step).equals(branch));
+    }
+
     /** Whether an operator has cancelled the parent without undo while it waited for its branches. */
     private static boolean leavesEffects(RunRecord parent, List<StepRecord> steps) {
-        return parent.operations().stream()
-                        .anyMatch(one -> one.asked() == Operation.CANCEL && !Branches.isStopper(parent, one))
+        return Cancellations.anyWithoutUndo(parent)
                 && steps.stream().anyMatch(step -> Branches.begin(step) && step.outcome() == null);
     }
 }

@@ -33,7 +33,17 @@ final class Pairing {
     /** Whether steps of a kind come from the code. The others are notes of the kernel, and depend on timing. */
     static boolean isCompared(StepKind kind) {
         return switch (kind) {
-            case BRANCH, FAILURES, BATCH, ARRIVED, SETTLED, UNDO, UNDOING, UNDONE, DISCARDED -> false;
+            case BRANCH,
+                    FAILURES,
+                    BATCH,
+                    ARRIVED,
+                    SETTLED,
+                    UNDO,
+                    UNDO_BRANCHES,
+                    BRANCHES_UNDONE,
+                    UNDOING,
+                    UNDONE,
+                    DISCARDED -> false;
             default -> true;
         };
     }

@@ -29,6 +29,7 @@ import kontor.sdk.words.Awaitable;
 import kontor.sdk.words.Branching;
 import kontor.sdk.words.Change;
 import kontor.sdk.words.Command;
+import kontor.sdk.words.CompletedBranches;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
@@ -163,6 +164,11 @@ public interface Run {
     long count(Noun<?> noun, Where<?> where);
 
     <E> void each(Noun<E> noun, Where<E> where, Body<E> body);
+
+    /** Starts a child run for every matching entity, which may be compensated together with this run. */
+    default <E> void each(Noun<E> noun, Where<E> where, CompletedBranches completed, Body<E> body) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot compensate rows");
+    }
 
     /** Starts a child run for every item, and returns their results in the order of the items. */
     default <T, R extends @Nullable Object> List<R> all(

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param atOnce how many branches are under way at most; one that sleeps or waits counts too
  * @param timeout the time after which the branches that have not ended are stopped; null for none
  * @param isPartial whether a branch without a result gives null instead of an exception
+ * @param completed whether the branches that have completed are compensated together with their parent
  */
-public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartial) {
+public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartial, CompletedBranches completed) {
     /** The largest value of {@link #atOnce()}. */
     public static final int MOST_AT_ONCE = 1_000;
 
@@ -33,13 +34,31 @@ public record Branching(int atOnce, @Nullable Duration timeout, boolean isPartia
         }
     }
 
+    /** Creates options that keep the completed branches. */
+    public Branching(int atOnce, @Nullable Duration timeout, boolean isPartial) {
+        this(atOnce, timeout, isPartial, CompletedBranches.KEEP);
+    }
+
     /** Returns a copy that stops the branches after this time. */
     public Branching timeout(Duration limit) {
-        return new Branching(atOnce, limit, isPartial);
+        return new Branching(atOnce, limit, isPartial, completed);
     }
 
     /** Returns a copy with which a branch that fails, refuses or is late gives null. */
     public Branching partial() {
-        return new Branching(atOnce, timeout, true);
+        return new Branching(atOnce, timeout, true, completed);
+    }
+
+    /**
+     * Returns a copy with which the completed branches execute their {@code undo}s when their parent is compensated, however much later.
+     * They do so after the parent's later {@code undo}s, and before its earlier ones.
+     */
+    public Branching undoWithParent() {
+        return new Branching(atOnce, timeout, isPartial, CompletedBranches.UNDO_WITH_PARENT);
+    }
+
+    /** Returns a copy with which a completed branch stays in effect when its parent fails. This is the default, without its warning. */
+    public Branching keepCompleted() {
+        return new Branching(atOnce, timeout, isPartial, CompletedBranches.KEEP);
     }
 }

@@ -27,7 +27,8 @@ final class EachPages {
                 page.row(),
                 page.ids(),
                 page.code(),
-                page.branch());
+                page.branch(),
+                page.joint());
         // The carrier has members that are not the page's: the keys of flow control.
         return carrier.as(carrier.type(), RunKeys.inherit(carrier.data(), Wire.tree(other)));
     }

@@ -386,9 +386,12 @@ public interface ShardContract extends StoreUnderTest {
         var forgotten = new Outcome.Refused("KON-3601", "no failure");
         record(3, 3, new ShardEvent.Moved(runs.get(2).ended(RunState.REFUSED, at(2), forgotten, null)));
         assertThat(shard().pages()).containsExactly(new ShardSnapshot.OpenPage(message, 1, 1, 1));
+        var held = new Outcome.Refused("KON-5180", "awaits its parent");
+        record(3, 4, new ShardEvent.Moved(runs.get(0).with(RunState.WAITING, null, at(9), held, null)));
+        assertThat(shard().pages()).containsExactly(new ShardSnapshot.OpenPage(message, 1, 1, 1));
         record(
                 3,
-                4,
+                5,
                 new ShardEvent.Moved(runs.get(2).ended(RunState.COMPLETED, at(2), null, null)),
                 new ShardEvent.Moved(runs.get(3).ended(RunState.CANCELLED, at(2), null, null)));
         assertThat(shard().pages()).isEmpty();

@@ -39,6 +39,7 @@ public final class OpenRuns {
         this.progress = progress;
         this.ids = runs.stream().map(open -> open.run().id()).collect(Collectors.toSet());
         this.pagesByParent = runs.stream()
+                .filter(open -> !open.run().awaitsParent())
                 .map(open -> EachPage.in(open.message()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.groupingBy(EachPage::parent));
@@ -137,7 +138,9 @@ public final class OpenRuns {
     private RunRecord local(OpenRun open) {
         var run = Wire.of(((ObjectNode) Wire.tree(open.run())).put("shard", 0), RunRecord.class);
         // A replay stores its wait again.
-        return run.state() == RunState.WAITING && openEach(open).isEmpty()
+        return run.state() == RunState.WAITING
+                        && !run.awaitsParent()
+                        && openEach(open).isEmpty()
                 ? run.starting(run.attempts(), run.fingerprint())
                 : run;
     }

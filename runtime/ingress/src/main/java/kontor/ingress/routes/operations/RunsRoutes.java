@@ -252,7 +252,7 @@ public final class RunsRoutes {
                         .gate()
                 : null;
         return new RunViews.Waits(
-                each == null || each.branches() != null
+                each == null || each.noun().isEmpty()
                         ? null
                         : new RunViews.Each(each.noun(), each.completed(), each.failed()),
                 each == null || each.branches() == null ? null : branches.progress(found, each),

@@ -50,7 +50,9 @@ public final class Compensations {
     boolean areAllOfStalledBody(int next) {
         return isReplaying()
                 && Code.STALLED.is(Undo.error(marker()).code())
-                && steps.stream().noneMatch(step -> step.index() >= next && StepKind.UNDO.is(step));
+                && steps.stream()
+                        .noneMatch(step ->
+                                step.index() >= next && StepKind.of(step).registersUndo());
     }
 
     void register(Task compensation) {

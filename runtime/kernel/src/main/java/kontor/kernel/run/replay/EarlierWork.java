@@ -27,6 +27,7 @@ public final class EarlierWork {
     private final Map<String, List<Earlier>> byAction = new HashMap<>();
     private final Set<String> doneForSome = new HashSet<>();
     private int count;
+    private StepKind previous = StepKind.UNKNOWN;
     private int passed;
     private boolean isUnknown;
     private boolean hasReadAgain;
@@ -141,8 +142,20 @@ public final class EarlierWork {
                     SETTING,
                     SQL_QUERY -> Role.READ;
             case SLEEP -> Role.PAUSE;
-            case ROW, BRANCH, SETTLED, FAILURES, BATCH, PAYLOADS, CLOCK, CALENDAR, UNDO, UNDOING, UNDONE, DISCARDED ->
-                Role.NONE;
+            case ROW,
+                    BRANCH,
+                    SETTLED,
+                    FAILURES,
+                    BATCH,
+                    PAYLOADS,
+                    CLOCK,
+                    CALENDAR,
+                    UNDO,
+                    UNDO_BRANCHES,
+                    BRANCHES_UNDONE,
+                    UNDOING,
+                    UNDONE,
+                    DISCARDED -> Role.NONE;
         };
     }
 
@@ -252,6 +265,9 @@ public final class EarlierWork {
     }
 
     private Verdict match(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
+        // A copy of the step would have no rows to compensate.
+        boolean needsOwnRows = previous == StepKind.UNDO_BRANCHES;
+        previous = kind;
         if (isUnknown) {
             return role(kind) == Role.EFFECT ? new Verdict.Unsure() : new Verdict.New();
         }
@@ -259,6 +275,9 @@ public final class EarlierWork {
         var same = byAction.get(action);
         if (same == null) {
             return new Verdict.New();
+        }
+        if (needsOwnRows) {
+            return new Verdict.Unsure();
         }
         if (kind.isOwnCode()) {
             // No record says which messages its body has worked on.

@@ -316,7 +316,8 @@ public final class Steps {
         return suspend(StepKind.NEXT, type, request, suspension);
     }
 
-    public void each(NounModel noun, Filter filter, RowBody body) {
+    /** Visits the rows, and returns their summary. */
+    public JsonNode each(NounModel noun, Filter filter, RowBody body) {
         if (journal.compensations().isCompensating()) {
             throw new KontorException(
                     Code.NOT_ALLOWED_IN_UNDO, "each(...) is not allowed inside undo(...); send a message instead");
@@ -324,10 +325,9 @@ public final class Steps {
         if (levels.isNext(journal.next())) {
             journal.requireEach(noun.name(), Filters.json(filter));
             row(noun, filter, body);
-            return;
         }
         var where = Filters.json(filter);
-        suspend(
+        return suspend(
                 StepKind.EACH,
                 noun.name(),
                 where,
@@ -384,13 +384,18 @@ public final class Steps {
 
     /** Registers a compensation. The step is recorded at once, so that the shard knows of it however the run fails. */
     public void undo(Task compensation) {
+        undo(StepKind.UNDO, compensation);
+    }
+
+    /** Registers a compensation with a step of this kind. */
+    public void undo(StepKind kind, Task compensation) {
         var compensations = journal.compensations();
         if (compensations.isCompensating()) {
             throw new KontorException(Code.NOT_ALLOWED_IN_UNDO, "undo(...) is not allowed inside undo(...)");
         }
         if (compensations.isBeyond(journal.next())) {
             journal.advance();
-        } else if (journal.begin(StepKind.UNDO, "", Json.object()) == null) {
+        } else if (journal.begin(kind, "", Json.object()) == null) {
             journal.addDone(Json.of(null));
             journal.flush();
         }

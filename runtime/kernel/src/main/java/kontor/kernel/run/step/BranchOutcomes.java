@@ -177,13 +177,17 @@ final class BranchOutcomes {
         var seen = Json.object();
         for (var one : failures) {
             var run = StoreRefusal.await(host, stored(one)).orElse(null);
-            if (run != null && !run.state().ended()) {
+            if (run != null && !hasOutcome(run)) {
                 seen.withArrayProperty("retried").add(one.item());
             } else if (run != null && !Branches.outcome(run).equals(one.outcome())) {
                 seen.withArrayProperty("changed").add(one.item());
             }
         }
         return seen;
+    }
+
+    private static boolean hasOutcome(RunRecord branch) {
+        return branch.state().ended() || branch.awaitsParent();
     }
 
     private void readAgain(Ended before) {
@@ -193,7 +197,7 @@ final class BranchOutcomes {
                 Integer.toString(before.item()),
                 Branches.naming(before.run()),
                 _ -> StoreRefusal.await(host, stored(before))
-                        .filter(run -> run.state().ended())
+                        .filter(BranchOutcomes::hasOutcome)
                         .map(Branches::outcome)
                         .orElse(before.outcome()));
         put(before.item(), before.run(), outcome);

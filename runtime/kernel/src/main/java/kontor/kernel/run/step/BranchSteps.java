@@ -40,6 +40,7 @@ public final class BranchSteps {
     }
 
     public <T, R extends @Nullable Object> List<@Nullable R> all(BranchCall<T, R> call) {
+        JointUndoSteps.register(call.options().completed(), steps);
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {
@@ -54,6 +55,7 @@ public final class BranchSteps {
         if (call.items().isEmpty() && !call.options().isPartial()) {
             throw invalid("first(...) was given no items, so it can have no result; test the list with isEmpty()");
         }
+        JointUndoSteps.register(call.options().completed(), steps);
         var form = form(call);
         var outcomes = outcomes(call);
         if (!call.options().isPartial()) {

@@ -132,11 +132,14 @@ public final class ShardQueries {
     // PageCounts as an aggregate, for the open pages alone. A page's runs belong to one message, so they are counted
     // through that message.
     private static List<OpenPage> pages(SqlConnection db, int shard) throws SQLException {
+        var held = "(r.state = 'waiting' AND json_extract(r.error, '$.code') IS '" + Code.AWAITS_PARENT.id() + "')";
         return db.list(
-                "SELECT " + RowMappers.MESSAGE + ", sum(r.ended IS NULL), sum(r.state = 'completed'),"
+                "SELECT " + RowMappers.MESSAGE + ", sum(r.ended IS NULL AND NOT " + held + "),"
+                        + " sum(r.state = 'completed' OR " + held + "),"
                         + " sum(r.state IN ('failed', 'cancelled') OR (r.state = 'refused'"
                         + " AND json_extract(r.error, '$.code') IS NOT '" + Code.PERSON_FORGOTTEN.id() + "'))"
-                        + " FROM (SELECT DISTINCT message FROM k_run WHERE shard = ? AND row IS NOT NULL AND ended IS NULL) p"
+                        + " FROM (SELECT DISTINCT message FROM k_run r WHERE shard = ? AND row IS NOT NULL AND ended IS NULL"
+                        + " AND NOT " + held + ") p"
                         + " JOIN k_message m ON m.position = p.message"
                         + " JOIN k_run r ON r.run BETWEEN m.first_run AND m.first_run + m.runs - 1"
                         + " GROUP BY m.position ORDER BY m.position",

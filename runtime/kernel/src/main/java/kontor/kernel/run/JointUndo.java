@@ -1,0 +1,41 @@
+package kontor.kernel.run;
+
+import java.util.List;
+import kontor.kernel.message.Outcome.Done;
+import kontor.kernel.model.Json;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pages of an {@code all}, {@code first} or {@code each} that are compensated together with their parent. The shard notes them in
+ * the step that registers this compensation, which directly precedes theirs.
+ *
+ * @param step the step that has started them
+ * @param pages at least as many as have been handed out
+ * @param atOnce how many of them compensate at a time
+ */
+@ApiStatus.Internal
+public record JointUndo(int step, int pages, int atOnce) {
+    /** Returns the pages that a registration names. */
+    public static JointUndo of(StepRecord registration) {
+        var noted = registration.outcome() instanceof Done(var value) ? value : Json.object();
+        return new JointUndo(
+                registration.index() + 1,
+                noted.path("pages").asInt(),
+                noted.path("atOnce").asInt());
+    }
+
+    /** Returns the registration for a step; null if its completed branches are kept. */
+    public static @Nullable StepRecord registration(List<StepRecord> steps, int step) {
+        return steps.stream()
+                .filter(one -> one.index() == step - 1 && StepKind.UNDO_BRANCHES.is(one))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a copy of the registration that names these pages. */
+    public StepRecord notedIn(StepRecord registration) {
+        return registration.ended(
+                new Done(Json.object().put("pages", pages).put("atOnce", atOnce)), registration.startedAt());
+    }
+}

@@ -1,0 +1,67 @@
+package kontor.kernel.run.step;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import kontor.kernel.model.Json;
+import kontor.kernel.run.JointUndo;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
+import kontor.kernel.run.replay.Steps;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import kontor.sdk.words.CompletedBranches;
+
+/** The parent's steps for branches and rows that are compensated together with it. They count as one {@code undo} before their call. */
+public final class JointUndoSteps {
+    private JointUndoSteps() {}
+
+    /** Registers the compensation of the child runs that the next step starts, if the author has chosen that. */
+    public static void register(CompletedBranches completed, Steps steps) {
+        var journal = steps.journal();
+        // Inside an undo, the next step is refused under its own name.
+        if (completed == CompletedBranches.UNDO_WITH_PARENT
+                && !journal.compensations().isCompensating()) {
+            var recorded = journal.recordedAt(journal.next());
+            steps.undo(StepKind.UNDO_BRANCHES, () -> {
+                if (recorded != null && StepKind.UNDO_BRANCHES.is(recorded)) {
+                    compensate(JointUndo.of(recorded), steps);
+                }
+            });
+        }
+    }
+
+    private static void compensate(JointUndo branches, Steps steps) {
+        var request = Json.object().put("step", branches.step());
+        var summary = steps.suspend(
+                StepKind.BRANCHES_UNDONE, "", request, step -> new RunHost.Suspension.UndoBranches(step, branches));
+        // They have used up their own attempts, so the parent makes no more.
+        if (summary.path("failed").asLong() > 0) {
+            steps.journal()
+                    .finish(new RunHost.End.Stopped(
+                            Code.BRANCHES_NOT_UNDONE,
+                            summary.path("failed") + " of the branches or rows of step " + branches.step()
+                                    + " could not be compensated" + named(summary)
+                                    + "; to go on without one, cancel it"));
+        }
+    }
+
+    /** Throws if rows that stand or fall together have not all completed. */
+    public static void requireRows(CompletedBranches completed, JsonNode summary) {
+        long failed = summary.path("failed").asLong();
+        if (completed == CompletedBranches.UNDO_WITH_PARENT && failed > 0) {
+            throw new KontorException(
+                    Code.ROWS_FAILED,
+                    failed + " of " + (failed + summary.path("completed").asLong()) + " rows did not complete"
+                            + named(summary) + "; remove the cause, and retry this run, which visits all rows again");
+        }
+    }
+
+    private static String named(JsonNode summary) {
+        var runs = summary.path("failures")
+                .valueStream()
+                .filter(one -> !one.path("run").asText().isEmpty())
+                .map(one ->
+                        one.path("code").asText() + " in run " + one.path("run").asText())
+                .toList();
+        return runs.isEmpty() ? "" : ": " + String.join(", ", runs);
+    }
+}
