@@ -20,6 +20,7 @@ final class RuleFacts {
     private static final Map<Class<?>, Analysis> BUILT_IN = new ConcurrentHashMap<>();
 
     private final Map<Class<?>, Analysis> builtIn;
+    private final ClassFiles files;
     private final RuleCode code;
     private final Wires wires;
     private final List<DeterminismLint.Finding> findings = new ArrayList<>();
@@ -49,6 +50,7 @@ final class RuleFacts {
         boolean seesBuiltIn =
                 wires.hasBuiltIn() && files.type(BuiltIn.class.getName().replace('.', '/')) != null;
         this.builtIn = seesBuiltIn ? BUILT_IN : new HashMap<>();
+        this.files = files;
         this.code = new RuleCode(files);
         this.wires = wires;
     }
@@ -73,7 +75,11 @@ final class RuleFacts {
             var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
             mistakes.put(
                     rule,
-                    Stream.concat(captured, UnthrownRefusals.in(rule, reading.methods()).stream())
+                    Stream.of(
+                                    captured.toList(),
+                                    UnthrownRefusals.in(rule, reading.methods()),
+                                    BranchUndos.in(rule, files, reading.methods()))
+                            .flatMap(List::stream)
                             .toList());
         }
         return analyze(reading);

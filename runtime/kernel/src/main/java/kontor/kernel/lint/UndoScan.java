@@ -48,7 +48,7 @@ final class UndoScan {
                 + method.methodType().stringValue();
     }
 
-    private static boolean callsUndo(MethodModel method) {
+    static boolean callsUndo(MethodModel method) {
         return method.code().stream()
                 .flatMap(code -> code.elementStream())
                 .anyMatch(element -> element instanceof InvokeInstruction call
