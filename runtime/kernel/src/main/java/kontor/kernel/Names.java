@@ -1,5 +1,7 @@
 package kontor.kernel;
 
+import org.jetbrains.annotations.ApiStatus;
+
 /** The stored names that a lower layer has to recognise, though their meaning is defined in a higher one. Internal. */
 public final class Names {
     /** The type of the message that carries a write over HTTP. */
@@ -34,6 +36,14 @@ public final class Names {
 
     /** The member of such a request with the nouns and verbs whose data the turn may quote. */
     public static final String SOURCES = "sources";
+
+    /** The answer to a task. */
+    @ApiStatus.Internal
+    public static final String TASK_COMPLETED = "Task.completed";
+
+    /** Among the types that a rule waits for, the answers to tasks that its run creates. These cannot precede their tasks. */
+    @ApiStatus.Internal
+    public static final String OWN_TASKS = "tasks";
 
     private Names() {}
 }

@@ -22,7 +22,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.WebhookWords;
 import kontor.kernel.policy.GrantedSends;
 import kontor.kernel.policy.Grants;
-import kontor.kernel.port.Store;
+import kontor.kernel.run.Retention;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
 import kontor.testkit.memory.MemoryStore;
@@ -33,7 +33,7 @@ import kontor.testkit.virtual.VirtualNode;
 /** One execution of a story, on its own virtual node. */
 final class Playthrough {
     private final Model model;
-    private final Store store;
+    private final MemoryStore store;
     private final OutsideWorld outside;
     private final Transcript transcript = new Transcript();
     private final VirtualNode node;
@@ -48,6 +48,7 @@ final class Playthrough {
         this.store = new MemoryStore(model, VirtualNode.Shape.STANDARD.shards());
         this.outside = outside;
         this.node = new VirtualNode(VirtualNode.Shape.STANDARD, model, store, outside, chance, transcript, start);
+        node.retain(Retention.DEFAULT);
         outside.time(node::now);
     }
 
@@ -55,7 +56,7 @@ final class Playthrough {
         return model;
     }
 
-    Store store() {
+    MemoryStore store() {
         return store;
     }
 

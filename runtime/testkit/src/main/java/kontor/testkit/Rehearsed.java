@@ -133,11 +133,9 @@ public final class Rehearsed {
 
     // --- messages
 
-    /** All messages, oldest first. */
+    /** All messages, oldest first, including those that retention has deleted. */
     public List<Message> messages() {
-        return join(playthrough.store().messagesAfter(0, ALL)).stream()
-                .map(logged -> logged.message())
-                .toList();
+        return playthrough.store().everyMessage();
     }
 
     /** The payloads of all messages of a verb, oldest first. */
@@ -169,9 +167,9 @@ public final class Rehearsed {
 
     // --- runs, deliveries, calls
 
-    /** All runs, in the order in which they began. */
+    /** All runs, in the order in which they began, including those that retention has deleted. */
     public List<RunRecord> runs() {
-        return join(playthrough.store().runs(null, null, ALL, null)).items().reversed();
+        return playthrough.store().everyRun();
     }
 
     /** The runs of a rule, by the end of its name: {@code churn} is {@code AcmeAnalytics.Lifecycle.churn}. */

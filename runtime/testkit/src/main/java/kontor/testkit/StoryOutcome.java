@@ -50,8 +50,7 @@ final class StoryOutcome {
     }
 
     private void messages() {
-        join(playthrough.store().messagesAfter(0, ALL)).stream()
-                .map(logged -> logged.message())
+        playthrough.store().everyMessage().stream()
                 .filter(message -> !message.type().equals(EachPage.TYPE))
                 .map(message -> "message " + message.type() + " of '" + message.subject() + "' " + message.source()
                         + " " + message.id() + " " + Json.text(message.data()))
@@ -60,10 +59,7 @@ final class StoryOutcome {
     }
 
     private void runs() {
-        join(playthrough.store().runs(null, null, ALL, null)).items().stream()
-                .map(StoryOutcome::run)
-                .sorted()
-                .forEach(lines::add);
+        playthrough.store().everyRun().stream().map(StoryOutcome::run).sorted().forEach(lines::add);
     }
 
     private static String run(RunRecord run) {

@@ -19,6 +19,7 @@ import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
@@ -131,7 +132,12 @@ public abstract class BackendStore implements Store {
 
     @Override
     public CompletionStage<Long> prune(Instant before) {
-        return Pruning.run(backend().shardRows().oldMessages(before));
+        return prune(() -> before);
+    }
+
+    @Override
+    public CompletionStage<Long> prune(PrunePlan plan) {
+        return backend().shardRows().oldMessages(plan).thenCompose(messages -> Pruning.run(messages));
     }
 
     // --- entities

@@ -4,12 +4,15 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.ListRows.MessageScan;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
@@ -91,25 +94,36 @@ public abstract class ScannedShards implements ShardRows {
     /** Slow on a large store: a pass reads the whole log, because positions do not follow the times of acceptance. */
     @Override
     public OldMessages<?> oldMessages(Instant before) {
-        return new OldMessages<Long>() {
+        return scan(() -> before);
+    }
+
+    @Override
+    public CompletionStage<OldMessages<?>> oldMessages(PrunePlan plan) {
+        return CompletableFuture.completedStage(scan(plan));
+    }
+
+    private OldMessages<Long> scan(PrunePlan plan) {
+        return new OldMessages<>() {
             private long position;
 
             @Override
             public CompletionStage<Batch<Long>> next(int limit) {
-                var old = new ArrayList<Long>();
+                var old = new LinkedHashMap<Long, PrunePlan.Old>();
                 return lists.messages(new MessageScan(null, null, position, false, false), (at, logged) -> {
                             position = at;
-                            if (logged.message().accepted().isBefore(before)) {
-                                old.add(at);
+                            var message = logged.message();
+                            if (message.accepted().isBefore(plan.cutoff(message.type()))) {
+                                old.put(at, new PrunePlan.Old(message.type(), message.id(), message.accepted()));
                             }
                             return old.size() < limit;
                         })
-                        .thenApply(_ -> new Batch<>(old, old.size() < limit));
+                        .thenCompose(_ -> plan.approve(old))
+                        .thenApply(approved -> new Batch<>(approved, old.size() < limit));
             }
 
             @Override
             public CompletionStage<Long> delete(List<Long> candidates) {
-                return deleteMessages(candidates, before);
+                return deleteMessages(candidates, plan.before());
             }
         };
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunState;
@@ -74,4 +75,9 @@ public interface ShardRows {
 
     /** Begins a pass over the messages that were accepted before an instant. */
     OldMessages<?> oldMessages(Instant before);
+
+    /** Begins a pass that offers its candidates to a plan. The default stops at the oldest message that any run needs. */
+    default CompletionStage<OldMessages<?>> oldMessages(PrunePlan plan) {
+        return plan.approveAll().thenApply(this::oldMessages);
+    }
 }

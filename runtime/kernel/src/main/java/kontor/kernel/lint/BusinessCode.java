@@ -15,6 +15,7 @@ import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Timeline;
 import kontor.kernel.policy.Policies;
 import kontor.kernel.provision.Need;
 import kontor.kernel.run.EmbedRule;
@@ -47,9 +48,11 @@ public final class BusinessCode {
             Function<String, byte @Nullable []> classes,
             List<Need> needs,
             Set<String> awaited,
+            Map<String, Set<String>> waits,
             Set<String> withoutUndo) {
         Model addTo(Model built) {
-            return built.in(new Deployment("", 0, Lineage.NONE, Map.of(), awaited))
+            return built.in(new Deployment(
+                            "", 0, Lineage.NONE, Map.of(), awaited, Timeline.NONE, Map.of(Deployment.OWN, waits)))
                     .withoutUndoIn(withoutUndo);
         }
     }
@@ -77,12 +80,14 @@ public final class BusinessCode {
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
         var built = ModelBuilder.buildNaming(indexes, businesses, facts::read, eagerResources::putAll);
+        var awaited = WaitScan.awaited(own, wires);
         this.analysis = new Analysis(
                 indexes,
                 businesses,
                 classes,
                 needs,
-                WaitScan.awaited(own, wires),
+                awaited,
+                new RuleWaits(own, awaited, wires).of(built.rules(), facts),
                 facts.undos().rulesWithoutUndo(own));
         this.model = analysis.addTo(built);
         this.policies = new Policies(model);

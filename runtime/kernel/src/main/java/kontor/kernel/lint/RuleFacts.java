@@ -28,6 +28,7 @@ final class RuleFacts {
     private final Map<String, Object> lambdas = new HashMap<>();
     private final Map<String, List<String>> mistakes = new HashMap<>();
     private final Map<Body, String> fingerprints = new HashMap<>();
+    private final Map<String, List<MethodKey>> bodies = new HashMap<>();
     private final UndoScan undos = new UndoScan();
 
     /** The code of a rule. All lambdas of one class have the same instructions. */
@@ -70,6 +71,8 @@ final class RuleFacts {
 
     private Analysis analyzeOwn(String rule, RuleCode.Reading reading) {
         if (!rule.startsWith(BuiltIn.class.getSimpleName() + ".")) {
+            bodies.put(
+                    rule, reading.methods().stream().limit(1).map(Method::key).toList());
             var captured = CapturedChanges.in(reading.methods()).stream().map(change -> change.warning(rule));
             mistakes.put(
                     rule,
@@ -100,6 +103,11 @@ final class RuleFacts {
 
     List<String> mistakes(RuleModel rule) {
         return mistakes.getOrDefault(rule.name(), List.of());
+    }
+
+    /** Returns the method of a business's rule; none if it could not be read. */
+    List<MethodKey> bodiesOf(RuleModel rule) {
+        return bodies.getOrDefault(rule.name(), List.of());
     }
 
     Map<Body, String> fingerprints() {

@@ -44,6 +44,11 @@ final class WaitScan implements Operands.Interpreter {
         return waits;
     }
 
+    /** Whether it has read a wait whose message is unknown. */
+    boolean isUncertain() {
+        return uncertain;
+    }
+
     /**
      * Returns the types that businesses may wait for. If the message of any wait is unknown, as in a helper that takes
      * it as a parameter, returns all types that their code mentions.

@@ -4,10 +4,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Deterministic ids and hashes. Each is a function of the thing that it names, so every replay produces the same ones.
@@ -65,6 +68,19 @@ public final class Ids {
     /** Whether the id of a run says that its message was accepted before a time. */
     public static boolean isOfRunBefore(String run, Instant instant) {
         return run.compareTo("r" + time(instant)) < 0;
+    }
+
+    /** Returns the millisecond in which the message of a run was accepted; empty if its id has no time. */
+    @ApiStatus.Internal
+    public static Optional<Instant> timeOfRun(String run) {
+        if (run.length() != 1 + TIME_DIGITS + HASH_DIGITS) {
+            return Optional.empty();
+        }
+        long millis = 0;
+        for (int i = 1; i <= TIME_DIGITS; i++) {
+            millis = (millis << 5) + Arrays.binarySearch(ALPHABET, run.charAt(i));
+        }
+        return Optional.of(Instant.ofEpochMilli(millis));
     }
 
     // Milliseconds in 45 bits, which sort chronologically until the year 3084.

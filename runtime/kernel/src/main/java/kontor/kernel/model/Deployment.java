@@ -2,6 +2,10 @@ package kontor.kernel.model;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.Names;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A model's position among the releases of a store.
@@ -12,6 +16,7 @@ import java.util.Set;
  * @param kept the rules by name, without their code, of each other release that can be loaded, oldest first
  * @param awaited the types of messages that the code of these releases waits for
  * @param timeline the restores of the store
+ * @param waits the types that each rule may wait for, by retained release and for {@link #OWN}
  */
 public record Deployment(
         String release,
@@ -19,9 +24,25 @@ public record Deployment(
         Lineage lineage,
         Map<String, Map<String, RuleModel>> kept,
         Set<String> awaited,
-        Timeline timeline) {
+        Timeline timeline,
+        Map<String, Map<String, Set<String>>> waits) {
+    /** The key of the model's own code among the {@link #waits}. */
+    @ApiStatus.Internal
+    public static final String OWN = "";
+
     /** The deployment of code without a store. */
     public static final Deployment NONE = new Deployment("", 0, Lineage.NONE, Map.of(), Set.of());
+
+    /** A deployment that does not know which rule waits for what. */
+    public Deployment(
+            String release,
+            long number,
+            Lineage lineage,
+            Map<String, Map<String, RuleModel>> kept,
+            Set<String> awaited,
+            Timeline timeline) {
+        this(release, number, lineage, kept, awaited, timeline, Map.of());
+    }
 
     /** A deployment in a store that has no timeline. */
     public Deployment(
@@ -35,6 +56,15 @@ public record Deployment(
 
     /** Returns a copy in another timeline. */
     public Deployment on(Timeline other) {
-        return new Deployment(release, number, lineage, kept, awaited, other);
+        return new Deployment(release, number, lineage, kept, awaited, other, waits);
+    }
+
+    /** Returns the types that a rule of a release may wait for; all that any code does if that is not known. */
+    @ApiStatus.Internal
+    public Set<String> awaitedBy(String release, String rule) {
+        var known = waits.getOrDefault(release, Map.of()).get(rule);
+        return known != null
+                ? known
+                : Stream.concat(awaited.stream(), Stream.of(Names.OWN_TASKS)).collect(Collectors.toSet());
     }
 }

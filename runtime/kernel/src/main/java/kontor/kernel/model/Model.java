@@ -95,8 +95,16 @@ public final class Model {
     public Model in(Deployment other) {
         var all = new TreeSet<>(deployment.awaited());
         all.addAll(other.awaited());
+        var waits = new HashMap<>(other.waits());
+        waits.putAll(deployment.waits());
         var joined = new Deployment(
-                other.release(), other.number(), other.lineage().then(lineage()), other.kept(), all, other.timeline());
+                other.release(),
+                other.number(),
+                other.lineage().then(lineage()),
+                other.kept(),
+                all,
+                other.timeline(),
+                waits);
         return new Model(nouns, verbs, rules, triggers, businesses, policies, joined, withoutUndo);
     }
 
@@ -151,6 +159,22 @@ public final class Model {
     /** Returns whether the code of any release waits for this type, which a write causes only on demand. */
     public boolean isAwaited(String type) {
         return awaited.contains(type);
+    }
+
+    /** Returns the types that this code of a run's rule may wait for. */
+    @ApiStatus.Internal
+    public Set<String> awaitedByNewest(RunRecord run) {
+        return rule(run.rule()) instanceof RuleModel rule
+                ? deployment.awaitedBy(Deployment.OWN, rule.name())
+                : Set.of();
+    }
+
+    /** Returns the types that the code which a run follows may wait for, in the names of that release. */
+    @ApiStatus.Internal
+    public Set<String> awaitedByOwn(RunRecord run) {
+        return keptRuleOf(run) instanceof RuleModel rule
+                ? deployment.awaitedBy(releaseOf(run), rule.name())
+                : awaitedByNewest(run);
     }
 
     /** Returns the fields of a noun on whose triggers any code waits. */

@@ -1,7 +1,10 @@
 package kontor.kernel.port;
 
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The part of the {@link Store} for long-running background work. */
 public interface Maintenance {
@@ -10,6 +13,24 @@ public interface Maintenance {
      * number of messages. Failed runs are retained longer: see {@link kontor.kernel.run.Retention}.
      */
     CompletionStage<Long> prune(Instant before);
+
+    /** Like {@link #prune(Instant)}, but spares what a plan says. The default stops at the oldest message that any run needs. */
+    @ApiStatus.Internal
+    default CompletionStage<Long> prune(PrunePlan plan) {
+        return plan.approveAll().thenCompose(this::prune);
+    }
+
+    /** Returns how far messages have been deleted. */
+    @ApiStatus.Internal
+    default CompletionStage<Pruned> pruned() {
+        return CompletableFuture.completedStage(Pruned.NONE);
+    }
+
+    /** Changes that record durably, and returns it. The change may be applied more than once. Blocks. */
+    @ApiStatus.Internal
+    default Pruned recordPruned(UnaryOperator<Pruned> change) {
+        return change.apply(Pruned.NONE);
+    }
 
     /** Rebuilds a noun's rows from its events, and returns the number of rows. Reports progress in rows. */
     CompletionStage<Long> rebuild(String noun, java.util.function.LongConsumer progress);

@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +116,7 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
     public Deployment deploymentOf(String id, Function<String, Manifest> manifests) {
         var kept = new LinkedHashMap<String, Map<String, RuleModel>>();
         var awaited = new TreeSet<String>();
+        var waits = new HashMap<String, Map<String, Set<String>>>();
         for (var release : releases) {
             if (!release.id().equals(id) && !release.jars().isEmpty()) {
                 var manifest = manifests.apply(release.id());
@@ -121,8 +124,18 @@ public record Catalog(long deployments, List<Release> releases, List<String> rep
                 manifest.rules().forEach((name, rule) -> rules.put(name, rule.withoutCode(name)));
                 kept.put(release.id(), rules);
                 awaited.addAll(manifest.awaited());
+                waits.put(
+                        release.id(),
+                        rules.keySet().stream().collect(Collectors.toMap(name -> name, manifest::awaitedBy)));
             }
         }
-        return new Deployment(id, deployments, newest().map(Release::lineage).orElse(Lineage.NONE), kept, awaited);
+        return new Deployment(
+                id,
+                deployments,
+                newest().map(Release::lineage).orElse(Lineage.NONE),
+                kept,
+                awaited,
+                Timeline.NONE,
+                waits);
     }
 }

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kontor.kernel.Names;
 import kontor.kernel.flow.FlowControl;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.NounModel;
@@ -29,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param awaited the types of messages that its code waits for
  * @param forms for each noun whose types demand more than their shapes, a hash of these demands
  * @param openings what its policies allow; null if it has none
+ * @param waits the types that each rule may wait for, if any; null in manifests of earlier versions
  */
 public record Manifest(
         Map<String, Map<String, String>> nouns,
@@ -40,7 +45,20 @@ public record Manifest(
         Map<String, String> forms,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        List<Opening> openings) {
+        List<Opening> openings,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<String>> waits) {
+    /** A manifest that does not say which rule waits for what. */
+    public Manifest(
+            Map<String, Map<String, String>> nouns,
+            Map<String, Map<String, String>> verbs,
+            Map<String, Rule> rules,
+            List<String> awaited,
+            @Nullable Map<String, String> forms,
+            @Nullable List<Opening> openings) {
+        this(nouns, verbs, rules, awaited, forms, openings, null);
+    }
+
     /** A manifest without policies. */
     public Manifest(
             Map<String, Map<String, String>> nouns,
@@ -118,6 +136,12 @@ public record Manifest(
 
     public static Manifest of(BusinessCode code) {
         var model = code.model();
+        var waits = new TreeMap<String, List<String>>();
+        model.rules()
+                .forEach(rule ->
+                        waits.put(rule.name(), List.copyOf(model.deployment().awaitedBy(Deployment.OWN, rule.name()))));
+        waits.entrySet()
+                .removeIf(rule -> isBuiltIn(rule.getKey()) || rule.getValue().isEmpty());
         var manifest = new Manifest(
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -127,7 +151,8 @@ public record Manifest(
                         .filter(noun ->
                                 !noun.shape().isBuiltIn() && !formsOf(noun).isEmpty())
                         .collect(Collectors.toMap(NounModel::name, Manifest::formsOf, (one, _) -> one, TreeMap::new)),
-                code.policies().isEmpty() ? null : code.policies().openings());
+                code.policies().isEmpty() ? null : code.policies().openings(),
+                waits);
         model.nouns().stream()
                 .filter(noun -> !noun.shape().isBuiltIn())
                 .forEach(noun -> manifest.nouns.put(noun.name(), types(noun.shape())));
@@ -158,6 +183,13 @@ public record Manifest(
     @Nullable
     Map<String, String> payload(String type, boolean isDeclared) {
         return isDeclared ? verbs.get(type) : nouns.get(type.split("\\.", 2)[0]);
+    }
+
+    /** Returns the types that a rule may wait for. */
+    Set<String> awaitedBy(String rule) {
+        return waits != null
+                ? Set.copyOf(waits.getOrDefault(rule, List.of()))
+                : Stream.concat(awaited.stream(), Stream.of(Names.OWN_TASKS)).collect(Collectors.toSet());
     }
 
     private static String formsOf(NounModel noun) {

@@ -42,6 +42,15 @@ public record OpenRun(RunRecord run, Message message, List<StepRecord> steps) {
         return new OpenRun(run, message, new StepMatch(code).inOwnNames(steps));
     }
 
+    /** Returns the time since which messages count for the run's waits. For a branch, that is when its parent began. */
+    Instant waitsSince() {
+        var origin = message;
+        while (EachPage.isBranch(origin)) {
+            origin = Objects.requireNonNull(EachPage.in(origin)).message();
+        }
+        return origin.accepted();
+    }
+
     /** Reads a run; empty if it does not exist. */
     public static CompletionStage<Optional<OpenRun>> read(Store store, String id) {
         return readAlone(store, id).thenCompose(found -> {

@@ -59,7 +59,9 @@ public final class Resumption implements Trial {
         if (rule != null && follows(ticket.run(), host.model())) {
             KernelRun.execute(ticket, rule, host);
         } else {
-            tryNewest(ticket, host, new Resumption(ticket, host));
+            var resumption = new Resumption(ticket, host);
+            LostMessages.obstacle(ticket, host).ifPresent(resumption::differs);
+            tryNewest(ticket, host, resumption);
         }
     }
 

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * investigated.
  */
 public final class Retention {
+    /** The retention period of a node that configures none, and of a rehearsal. */
+    public static final Duration DEFAULT = Duration.ofDays(30);
+
     /** How much longer a failed run is retained, unless it is retried or dismissed. */
     public static final Duration FAILED = Duration.ofDays(365);
 

@@ -2,6 +2,7 @@ package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kontor.kernel.Names;
 import kontor.kernel.entity.Triggers;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
@@ -22,6 +24,7 @@ import kontor.kernel.run.replay.SeenMessages;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.StoreRefusal;
 import kontor.kernel.run.replay.Values;
+import kontor.kernel.text.TimeText;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.sdk.KontorException;
@@ -35,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The verbs that wait for messages, as steps. */
 public final class WaitSteps {
+    /** A wait that looks back no further than this does not read how far messages have been deleted. */
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
     private final Ticket ticket;
     private final RunHost host;
     private final Steps steps;
@@ -144,12 +150,39 @@ public final class WaitSteps {
                 throw new KontorException(
                         Code.INVALID_WAIT, "the wait for " + one.type() + " can never match: " + reason);
             }
+            requireKept(one);
         }
         var waits = cases.stream()
                 .map(one -> new Suspension.Next(
                         step, one.type(), one.wanted(), one.seen().since(), due))
                 .toList();
         return waits.size() == 1 ? waits.getFirst() : new Suspension.AnyOf(waits);
+    }
+
+    // Also if a later message would match, because a deleted one may have been the first.
+    private void requireKept(Case wait) {
+        var since = wait.seen().since();
+        if (since.plus(RECENT).isAfter(host.clock()) || isForOwnTask(wait) || !host.hasStore()) {
+            return;
+        }
+        LostMessages.of(host)
+                .deletedSince(wait.type(), since)
+                .ifPresent(
+                        latest -> steps.journal()
+                                .finish(
+                                        new RunHost.End.Stopped(
+                                                Code.AWAITED_DELETED,
+                                                "the wait for " + wait.type() + " counts messages since "
+                                                        + TimeText.of(since)
+                                                        + ", but retention has deleted those up to "
+                                                        + TimeText.of(latest)
+                                                        + ". Deploy code that reads the entity's state instead and retry the run, or cancel it")));
+    }
+
+    private boolean isForOwnTask(Case wait) {
+        return wait.type().equals(Names.TASK_COMPLETED)
+                && wait.where().get("id") instanceof String id
+                && steps.hasGenerated(Json.parseOwn(id).asText());
     }
 
     private List<Case> cases(Unless unless) {

@@ -13,6 +13,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +121,13 @@ public record EachPage(
 
     /** Returns the run that has started the run of a row or a branch. */
     public static String parentOf(RunRecord child) {
-        return child.message().split("\\.", 2)[0];
+        return parentOfPage(child.message());
+    }
+
+    /** Returns the run that has sent the page with this id. */
+    @ApiStatus.Internal
+    public static String parentOfPage(String id) {
+        return id.split("\\.", 2)[0];
     }
 
     /** The id of the message that carries a page. */

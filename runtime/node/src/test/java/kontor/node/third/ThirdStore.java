@@ -1,6 +1,5 @@
 package kontor.node.third;
 
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.PrunePlan;
 import kontor.store.spi.Documents;
 import kontor.store.spi.NodeStore;
 import kontor.testkit.memory.MemoryBackend;
@@ -54,11 +54,11 @@ class ThirdStore extends NodeStore {
 
     // The memory's ports cannot tell nodes apart, so the fence of pruning is here.
     @Override
-    public CompletionStage<Long> prune(Instant before) {
+    public CompletionStage<Long> prune(PrunePlan plan) {
         synchronized (database) {
             return hasClaimed && !database.owners().containsValue(this)
                     ? CompletableFuture.completedStage(0L)
-                    : super.prune(before);
+                    : super.prune(plan);
         }
     }
 

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.ShardRows;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -63,6 +65,11 @@ record EmbeddedShardRows(ReaderPool readers, LogWriter writer) implements ShardR
 
     @Override
     public OldMessages<?> oldMessages(Instant before) {
-        return new MessagePruning(readers, writer, before);
+        return new MessagePruning(readers, writer, () -> before);
+    }
+
+    @Override
+    public CompletionStage<OldMessages<?>> oldMessages(PrunePlan plan) {
+        return CompletableFuture.completedStage(new MessagePruning(readers, writer, plan));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import kontor.kernel.archive.Archive;
+import kontor.kernel.port.PrunePlan;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -19,6 +20,11 @@ abstract class ForwardingStore extends StoreLayer {
     @Override
     public CompletionStage<Long> prune(Instant before) {
         return inner.prune(before);
+    }
+
+    @Override
+    public CompletionStage<Long> prune(PrunePlan plan) {
+        return inner.prune(plan);
     }
 
     @Override

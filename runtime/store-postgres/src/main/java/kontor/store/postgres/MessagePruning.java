@@ -5,12 +5,14 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.Pruning;
+import kontor.kernel.port.PrunePlan;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.sql.Sql;
@@ -18,47 +20,56 @@ import org.jspecify.annotations.Nullable;
 
 /** Scans the old messages of one type after another, in the index of their times. Several nodes may prune at once. */
 final class MessagePruning implements OldMessages<Long> {
-    private record Old(long position, BigDecimal accepted) {}
+    private record Old(long position, BigDecimal accepted, String id) {}
 
     private final Reads reads;
     private final Epochs epochs;
-    private final Instant before;
+    private final PrunePlan plan;
     private @Nullable ArrayDeque<String> types;
     private @Nullable Old last;
 
-    MessagePruning(Reads reads, Epochs epochs, Instant before) {
+    MessagePruning(Reads reads, Epochs epochs, PrunePlan plan) {
         this.reads = reads;
         this.epochs = epochs;
-        this.before = before;
+        this.plan = plan;
     }
 
     @Override
     public CompletionStage<OldMessages.Batch<Long>> next(int limit) {
         return reads.snapshot(session -> {
-            if (types == null) {
-                types = new ArrayDeque<>(session.indexed(
-                        Sql.of(MessageReads.TYPES + "SELECT type FROM types WHERE type IS NOT NULL"),
-                        row -> Session.text(row, 1)));
-            }
-            var found = types.isEmpty() ? List.<Old>of() : old(session, types.getFirst(), limit);
-            last = found.size() < limit ? null : found.getLast();
-            if (last == null) {
-                types.pollFirst();
-            }
-            return new OldMessages.Batch<>(found.stream().map(Old::position).toList(), types.isEmpty());
-        });
+                    if (types == null) {
+                        types = new ArrayDeque<>(session.indexed(
+                                Sql.of(MessageReads.TYPES + "SELECT type FROM types WHERE type IS NOT NULL"),
+                                row -> Session.text(row, 1)));
+                    }
+                    var found = types.isEmpty() ? List.<Old>of() : old(session, types.getFirst(), limit);
+                    var offered = new LinkedHashMap<Long, PrunePlan.Old>();
+                    for (var one : found) {
+                        offered.put(
+                                one.position(),
+                                new PrunePlan.Old(types.getFirst(), one.id(), Times.instant(one.accepted())));
+                    }
+                    last = found.size() < limit ? null : found.getLast();
+                    if (last == null) {
+                        types.pollFirst();
+                    }
+                    return offered;
+                })
+                .thenCompose(plan::approve)
+                .thenApply(approved -> new OldMessages.Batch<>(
+                        approved, Objects.requireNonNull(types).isEmpty()));
     }
 
     private List<Old> old(Session session, String type, int limit) throws SQLException {
-        var from = Objects.requireNonNullElse(last, new Old(0, Times.of(Instant.MIN)));
+        var from = Objects.requireNonNullElse(last, new Old(0, Times.of(Instant.MIN), ""));
         return session.query(
-                "SELECT position, accepted FROM {schema}.message WHERE type = ? AND (accepted, position) > (?, ?)"
+                "SELECT position, accepted, id FROM {schema}.message WHERE type = ? AND (accepted, position) > (?, ?)"
                         + " AND accepted < ? AND NOT pending ORDER BY accepted, position LIMIT ?",
-                row -> new Old(row.getLong(1), row.getBigDecimal(2)),
+                row -> new Old(row.getLong(1), row.getBigDecimal(2), Session.text(row, 3)),
                 type,
                 from.accepted(),
                 from.position(),
-                Times.of(before),
+                Times.of(plan.cutoff(type)),
                 limit);
     }
 
@@ -95,7 +106,7 @@ final class MessagePruning implements OldMessages<Long> {
                 row -> Map.entry(Session.text(row, 1), new Pruning.RunEnd(PackedBodies.run(row, 2))));
         messages.values()
                 .removeIf(runs -> !ends.keySet().containsAll(runs)
-                        || !Pruning.allows(false, runs.stream().map(ends::get).toList(), before));
+                        || !Pruning.allows(false, runs.stream().map(ends::get).toList(), plan.before()));
         var runs = Session.anyOf(runsOf(messages));
         session.update(Sql.of(
                 "DELETE FROM {schema}.message WHERE position",

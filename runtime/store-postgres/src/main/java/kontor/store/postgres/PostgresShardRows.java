@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.OldMessages;
@@ -19,6 +20,7 @@ import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.message.Envelope;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
@@ -193,6 +195,11 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
 
     @Override
     public OldMessages<?> oldMessages(Instant before) {
-        return new MessagePruning(reads, epochs, before);
+        return new MessagePruning(reads, epochs, () -> before);
+    }
+
+    @Override
+    public CompletionStage<OldMessages<?>> oldMessages(PrunePlan plan) {
+        return CompletableFuture.completedStage(new MessagePruning(reads, epochs, plan));
     }
 }

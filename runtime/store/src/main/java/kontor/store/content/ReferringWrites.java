@@ -20,6 +20,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.PendingErasure;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
@@ -149,6 +150,11 @@ public final class ReferringWrites extends ForwardingReads {
     @Override
     public CompletionStage<Long> prune(Instant before) {
         return inner.prune(before);
+    }
+
+    @Override
+    public CompletionStage<Long> prune(PrunePlan plan) {
+        return inner.prune(plan);
     }
 
     @Override

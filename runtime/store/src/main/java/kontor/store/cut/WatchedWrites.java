@@ -15,6 +15,7 @@ import kontor.kernel.archive.Key;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Write;
@@ -96,9 +97,14 @@ public final class WatchedWrites extends ForwardingReads {
 
     @Override
     public CompletionStage<Long> prune(Instant before) {
+        return prune(() -> before);
+    }
+
+    @Override
+    public CompletionStage<Long> prune(PrunePlan plan) {
         // A backup may not know this node, and the store can fence only one that has had a shard.
         return participant.hasEverClaimed()
-                ? gate.afterBackup(() -> store.prune(before))
+                ? gate.afterBackup(() -> store.prune(plan))
                 : CompletableFuture.completedStage(0L);
     }
 

@@ -8,14 +8,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Verify;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.spi.StoredPruned;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that a node needs from a store in addition to the kernel's port. */
@@ -104,6 +107,16 @@ public interface JournalStore extends Store, AutoCloseable {
                 : new MovedPositions(plain(), then)
                         .of(position)
                         .thenCompose(next -> movedPosition(next, then + 1, now));
+    }
+
+    @Override
+    default CompletionStage<Pruned> pruned() {
+        return new StoredPruned(plain()).read();
+    }
+
+    @Override
+    default Pruned recordPruned(UnaryOperator<Pruned> change) {
+        return new StoredPruned(plain()).update(change);
     }
 
     private static KontorException unable(String task) {

@@ -15,6 +15,7 @@ public enum JournalName {
     PAUSE("kontor|pause"),
     PERSONAL("personal"),
     POSITIONS("kontor|positions"),
+    PRUNED("kontor|pruned"),
     RELEASE("kontor|release"),
     RELEASES("kontor|releases"),
     STORAGE_OWNER("kontor|owner"),

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
@@ -54,6 +56,18 @@ public abstract class StoreLayer implements JournalStore {
 
     @Override
     public abstract Archive archive();
+
+    // --- through the layer's own journal
+
+    @Override
+    public CompletionStage<Pruned> pruned() {
+        return new StoredPruned(plain()).read();
+    }
+
+    @Override
+    public Pruned recordPruned(UnaryOperator<Pruned> change) {
+        return new StoredPruned(plain()).update(change);
+    }
 
     // --- forwarded
 

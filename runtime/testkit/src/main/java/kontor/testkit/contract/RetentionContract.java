@@ -6,10 +6,17 @@ import static kontor.testkit.contract.StoreFixtures.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
@@ -94,5 +101,45 @@ public interface RetentionContract extends StoreUnderTest {
         });
         record(2, 1, events.toArray(ShardEvent[]::new));
         assertThat(got(store().prune(at(521)))).isEqualTo(10);
+    }
+
+    @Test
+    default void aHeldTypeStaysFromItsTimeOnWhileOthersGoAndFollowsWhenTheHoldEnds() {
+        var events = IntStream.range(0, 620)
+                .mapToObj(i -> new ShardEvent.Accepted(
+                        message("m-" + i, i < 600 ? "Thing.paid" : "Thing.seen", "x", Json.object(), i), List.of()));
+        record(2, 1, events.toArray(ShardEvent[]::new));
+        var isBlind = new AtomicBoolean();
+        var plan = new PrunePlan() {
+            @Override
+            public Instant before() {
+                return at(610);
+            }
+
+            @Override
+            public Map<String, Instant> held() {
+                return Map.of("Thing.paid", at(5));
+            }
+
+            @Override
+            public <M> CompletionStage<List<M>> approve(Map<M, Old> candidates) {
+                var others = new LinkedHashMap<>(candidates);
+                others.values().remove(new Old("Thing.seen", "m-600", at(600)));
+                return PrunePlan.super.approve(others);
+            }
+
+            @Override
+            public CompletionStage<Instant> approveAll() {
+                isBlind.set(true);
+                return CompletableFuture.completedStage(at(5));
+            }
+        };
+        assertThat(got(store().prune(plan))).isEqualTo(isBlind.get() ? 5 : 5 + 9);
+        assertThat(got(store().prune(plan))).isZero();
+        assertThat(got(store().arrived("Thing.paid", Map.of(), at(0), 1))
+                        .getFirst()
+                        .id())
+                .isEqualTo("m-5");
+        assertThat(got(store().prune(at(610)))).isEqualTo(isBlind.get() ? 605 : 595 + 1);
     }
 }

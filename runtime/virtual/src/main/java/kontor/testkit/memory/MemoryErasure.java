@@ -53,7 +53,7 @@ final class MemoryErasure {
             return Erasure.unknown(noun, id);
         }
         forgotten.add(person);
-        tables.messages.after(0).forEach(logged -> logged.message = erased(logged.message));
+        tables.everyMessage().forEach(logged -> logged.message = erased(logged.message));
         tables.runs.all().forEach(row -> row.steps().forEach(step -> row.put(erased(step))));
         for (var one : model.nouns()) {
             var layout = data.ofNoun(one.name());
@@ -65,8 +65,7 @@ final class MemoryErasure {
     }
 
     private boolean isInMessages(String person) {
-        return tables.messages
-                .after(0)
+        return tables.everyMessage()
                 .anyMatch(logged -> !data.map(logged.message, (owner, value) -> owner.equals(person) ? NULL : value)
                         .equals(logged.message.data()));
     }

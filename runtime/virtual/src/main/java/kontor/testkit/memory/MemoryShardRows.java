@@ -70,6 +70,8 @@ final class MemoryShardRows extends ScannedShards {
                             row.pending, runs(row).stream().map(RunEnd::new).toList(), before))
                     .toList();
             for (var row : gone) {
+                tables.deletedMessages.add(row);
+                row.runs.forEach(id -> tables.deletedRuns.add(tables.runs.require(id)));
                 row.runs.forEach(tables.runs::remove);
                 tables.messages.remove(row);
             }

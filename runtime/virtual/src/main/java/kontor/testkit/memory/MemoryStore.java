@@ -1,10 +1,15 @@
 package kontor.testkit.memory;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.BackendStore;
@@ -12,6 +17,8 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Pruned;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -25,6 +32,7 @@ public final class MemoryStore extends BackendStore {
     private final MemoryEntities entities;
     private final MemoryTables tables;
     private final Backend backend;
+    private final AtomicReference<Pruned> pruned = new AtomicReference<>(Pruned.NONE);
 
     /** Null where the store was made without a model. */
     private @Nullable MemoryErasure erasure;
@@ -84,6 +92,38 @@ public final class MemoryStore extends BackendStore {
     public long erasures() {
         synchronized (tables) {
             return erasure == null ? 0 : erasure.erasures();
+        }
+    }
+
+    // --- retention
+
+    @Override
+    public CompletionStage<Pruned> pruned() {
+        return tables.now(pruned::get);
+    }
+
+    @Override
+    public Pruned recordPruned(UnaryOperator<Pruned> change) {
+        return pruned.updateAndGet(change);
+    }
+
+    /** Returns all messages, oldest first, including those that retention has deleted. */
+    public List<Message> everyMessage() {
+        synchronized (tables) {
+            return tables.everyMessage()
+                    .sorted(Comparator.comparingLong(row -> row.position))
+                    .map(row -> row.message)
+                    .toList();
+        }
+    }
+
+    /** Returns all runs, oldest first, including those that retention has deleted. */
+    public List<RunRecord> everyRun() {
+        synchronized (tables) {
+            return Stream.concat(tables.deletedRuns.stream(), tables.runs.all().stream())
+                    .sorted(Comparator.comparingLong(row -> row.position))
+                    .map(row -> row.run)
+                    .toList();
         }
     }
 

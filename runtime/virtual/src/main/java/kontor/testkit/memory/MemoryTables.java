@@ -1,8 +1,11 @@
 package kontor.testkit.memory;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kontor.sdk.KontorException;
 
 /** All tables, and their lock. */
@@ -12,6 +15,11 @@ final class MemoryTables {
     final StoredEntities entities = new StoredEntities();
     final SlotRows slots = new SlotRows();
     final int shards;
+
+    /** The rows that retention has deleted. No port reads them: they are for the assertions of a rehearsal. */
+    final List<MessageLog.Row> deletedMessages = new ArrayList<>();
+
+    final List<RunRows.Row> deletedRuns = new ArrayList<>();
 
     MemoryTables(int shards) {
         this.shards = shards;
@@ -33,5 +41,9 @@ final class MemoryTables {
             action.run();
             return null;
         });
+    }
+
+    Stream<MessageLog.Row> everyMessage() {
+        return Stream.concat(deletedMessages.stream(), messages.after(0));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import kontor.kernel.backend.CleanUp;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
@@ -24,6 +25,7 @@ import kontor.testkit.virtual.Chance.Passage;
  */
 public final class VirtualNode {
     private static final int MAX_STEPS = 10_000_000;
+    private static final int CLEAN_UPS_PER_PERIOD = 30;
 
     private final VirtualContext context;
     private final Shape shape;
@@ -34,6 +36,8 @@ public final class VirtualNode {
 
     private long epoch;
     private boolean paused;
+    private Duration retention = Duration.ZERO;
+    private Instant nextCleanUp = Instant.MAX;
 
     /**
      * The dimensions of a node.
@@ -71,6 +75,12 @@ public final class VirtualNode {
         context.task(this::start);
     }
 
+    /** Applies a retention period as time passes, also in its successors. Without this, the node deletes nothing. */
+    public void retain(Duration period) {
+        retention = period;
+        nextCleanUp = now();
+    }
+
     /** Lets runs continue with an earlier release, which the model must list as stored. */
     public void keep(String release, Model code) {
         context.releases.put(release, code);
@@ -83,6 +93,8 @@ public final class VirtualNode {
     public VirtualNode successor(Model model, Store store) {
         var next = new VirtualNode(shape, model, store, context.outside, context.chance, context.witness, now());
         next.epoch = epoch;
+        next.retention = retention;
+        next.nextCleanUp = nextCleanUp;
         next.context.nonces = context.nonces;
         next.crash();
         return next;
@@ -262,7 +274,7 @@ public final class VirtualNode {
         while (fireTimers(time)) {
             awaitIdle();
         }
-        context.set(time);
+        setTime(time);
     }
 
     /** Moves the time to the next timers, and queues their tasks. Returns false if none is due until a time. */
@@ -271,11 +283,20 @@ public final class VirtualNode {
         if (next == null || next.isAfter(until)) {
             return false;
         }
-        context.set(next);
+        setTime(next);
         for (var due = context.timers.due(next); due != null; due = context.timers.due(next)) {
             context.task(due);
         }
         return true;
+    }
+
+    // A clean-up reads the whole log, so it is rarer than a node's: a story may have years of timers.
+    private void setTime(Instant time) {
+        context.set(time);
+        if (!paused && now().isAfter(nextCleanUp)) {
+            nextCleanUp = now().plus(retention.dividedBy(CLEAN_UPS_PER_PERIOD));
+            new CleanUp(context.store, () -> context.model, Runnable::run).run(now().minus(retention));
+        }
     }
 
     /** Whether nothing can happen without time passing. */

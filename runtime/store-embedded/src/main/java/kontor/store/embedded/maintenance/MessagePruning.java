@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.Pruning;
 import kontor.kernel.backend.Pruning.RunEnd;
+import kontor.kernel.port.PrunePlan;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.schema.RowMappers;
@@ -18,36 +19,67 @@ import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.WriterTables;
 import org.jspecify.annotations.Nullable;
 
-/** Scans old messages by position. A reader leaves out those that stay, so that the writer has no work with them. */
+/**
+ * Scans old messages by position; while some types are held, one type after another. A reader leaves out those that stay, so that the
+ * writer has no work with them.
+ */
 public final class MessagePruning implements OldMessages<Long> {
     // The newest message is retained, because the next position is derived from it.
     private static final String NEXT =
-            "position > ? AND accepted < ? AND position < (SELECT max(position) FROM k_message)"
-                    + " ORDER BY position LIMIT ?";
+            " AND position > ? AND position < (SELECT max(position) FROM k_message) ORDER BY position LIMIT ?";
+    private static final String NEXT_TYPE = "SELECT type FROM k_message WHERE type > ? ORDER BY type LIMIT 1";
     private static final String LISTED = "position IN (SELECT value FROM json_each(?))";
 
     private final ReaderPool readers;
     private final LogWriter writer;
-    private final Instant before;
+    private final PrunePlan plan;
+    private @Nullable String type = "";
     private long position;
 
     /** A message and its runs, whose rows are consecutive. */
-    private record Old(long position, boolean pending, long firstRun, long lastRun, List<RunEnd> runs) {}
+    private record Old(
+            long position, PrunePlan.Old message, boolean pending, long firstRun, long lastRun, List<RunEnd> runs) {}
 
     public MessagePruning(ReaderPool readers, LogWriter writer, Instant before) {
+        this(readers, writer, () -> before);
+    }
+
+    public MessagePruning(ReaderPool readers, LogWriter writer, PrunePlan plan) {
         this.readers = readers;
         this.writer = writer;
-        this.before = before;
+        this.plan = plan;
     }
 
     @Override
     public CompletionStage<Batch<Long>> next(int limit) {
-        return readers.read(db -> read(db, NEXT, position, TimeColumns.of(before), limit))
-                .thenApply(found -> {
-                    position = found.isEmpty() ? position : found.getLast().position();
-                    return new Batch<>(
-                            allowed(found).stream().map(Old::position).toList(), found.size() < limit);
+        return readers.read(db -> plan.held().isEmpty() ? ofAllTypes(db, limit) : ofOneType(db, limit))
+                .thenCompose(found -> {
+                    var offered = new LinkedHashMap<Long, PrunePlan.Old>();
+                    allowed(found.candidates()).forEach(one -> offered.put(one.position(), one.message()));
+                    return plan.approve(offered).thenApply(approved -> new Batch<>(approved, found.last()));
                 });
+    }
+
+    private Batch<Old> ofAllTypes(SqlConnection db, int limit) throws SQLException {
+        var found = read(db, "accepted < ?" + NEXT, TimeColumns.of(plan.before()), position, limit);
+        position = found.isEmpty() ? position : found.getLast().position();
+        return new Batch<>(found, found.size() < limit);
+    }
+
+    // Positions roughly follow the times, which have no index. So a type ends at a batch without an old message.
+    private Batch<Old> ofOneType(SqlConnection db, int limit) throws SQLException {
+        var found = read(db, "type = ?" + NEXT, type, position, limit);
+        if (found.size() == limit && found.stream().anyMatch(this::isOld)) {
+            position = found.getLast().position();
+        } else {
+            position = 0;
+            type = db.first(NEXT_TYPE, row -> row.getString(1), type).orElse(null);
+        }
+        return new Batch<>(found, type == null);
+    }
+
+    private boolean isOld(Old one) {
+        return one.message().accepted().isBefore(plan.cutoff(one.message().type()));
     }
 
     @Override
@@ -72,7 +104,7 @@ public final class MessagePruning implements OldMessages<Long> {
 
     private List<Old> allowed(List<Old> found) {
         return found.stream()
-                .filter(one -> Pruning.allows(one.pending(), one.runs(), before))
+                .filter(one -> isOld(one) && Pruning.allows(one.pending(), one.runs(), plan.before()))
                 .toList();
     }
 
@@ -80,16 +112,21 @@ public final class MessagePruning implements OldMessages<Long> {
         var found = new LinkedHashMap<Long, Old>();
         db.list(
                 "SELECT m.*, r.state, r.started, r.ended FROM (SELECT position, pending, first_run, first_run + runs - 1 AS last_run"
-                        + " FROM k_message WHERE " + which + ") m"
+                        + ", type, id, accepted FROM k_message WHERE " + which + ") m"
                         + " LEFT JOIN k_run r ON r.run BETWEEN m.first_run AND m.last_run ORDER BY m.position",
                 row -> {
                     var read = new Old(
-                            row.getLong(1), row.getBoolean(2), row.getLong(3), row.getLong(4), new ArrayList<>());
+                            row.getLong(1),
+                            new PrunePlan.Old(row.getString(5), row.getString(6), TimeColumns.readRequired(row, 7)),
+                            row.getBoolean(2),
+                            row.getLong(3),
+                            row.getLong(4),
+                            new ArrayList<>());
                     var runs = found.computeIfAbsent(read.position(), _ -> read).runs();
-                    var state = row.getString(5);
+                    var state = row.getString(8);
                     if (state != null) {
                         runs.add(new RunEnd(
-                                RowMappers.state(state), TimeColumns.readRequired(row, 6), TimeColumns.read(row, 7)));
+                                RowMappers.state(state), TimeColumns.readRequired(row, 9), TimeColumns.read(row, 10)));
                     }
                     return read;
                 },

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.PrunePlan;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.log.ShardLogs;
@@ -55,50 +56,50 @@ final class MessagePruning {
     }
 
     /** One pass over the list of all messages, a partition at a time. */
-    final class Pass implements OldMessages<Location> {
-        private final Instant before;
+    final class Pass implements OldMessages<Candidate> {
+        private final PrunePlan plan;
         private final long end;
         private final ArrayDeque<Scan> scans = new ArrayDeque<>();
         private final CompletionStage<Void> listed;
 
-        Pass(Instant before) {
-            this.before = before;
-            this.end = Position.first(before);
+        Pass(PrunePlan plan) {
+            this.plan = plan;
+            this.end = Position.first(plan.before());
             this.listed = Parallel.catching(() -> lists.upTo(ShardTables.MESSAGES, Position.bucket(end)))
                     .thenAccept(partitions -> {
                         emptyRanges.keySet().retainAll(Set.copyOf(partitions));
-                        partitions.forEach(partition -> scans.add(new Scan(partition, end)));
+                        partitions.forEach(partition -> scans.add(new Scan(partition, plan)));
                     });
         }
 
         @Override
-        public CompletionStage<Batch<Location>> next(int limit) {
+        public CompletionStage<Batch<Candidate>> next(int limit) {
             return listed.thenCompose(_ -> {
                 var scan = scans.peekFirst();
                 if (scan == null) {
                     return CompletableFuture.completedStage(new Batch<>(List.of(), true));
                 }
                 if (!scan.ranges.isEmpty()) {
-                    return scan.next(Math.min(limit, PAGE)).thenApply(found -> new Batch<>(owned(found), false));
+                    return scan.next(Math.min(limit, PAGE))
+                            .thenCompose(found -> offers(owned(found)))
+                            .thenCompose(plan::approve)
+                            .thenApply(approved -> new Batch<>(approved, false));
                 }
                 scans.removeFirst();
                 // Nothing is added to a past bucket: it ended hours ago.
-                return scan.staying <= 0 && scan.partition.bucket() < Position.bucket(end)
+                return scan.staying <= 0 && !scan.empty.hasHeld() && scan.partition.bucket() < Position.bucket(end)
                         ? unlistIfEmpty(scan.partition).thenApply(_ -> new Batch<>(List.of(), false))
                         : CompletableFuture.completedStage(new Batch<>(List.of(), false));
             });
         }
 
         @Override
-        public CompletionStage<Long> delete(List<Location> locations) {
+        public CompletionStage<Long> delete(List<Candidate> candidates) {
             var deleted = new AtomicLong();
-            return Parallel.all(locations, MessagePruning.this::candidate)
-                    .thenCompose(found ->
-                            write(found.stream().flatMap(Optional::stream).toList(), before, deleted))
-                    .thenApply(_ -> {
-                        scans.getFirst().staying -= deleted.get();
-                        return deleted.get();
-                    });
+            return write(candidates, plan.before(), deleted).thenApply(_ -> {
+                scans.getFirst().staying -= deleted.get();
+                return deleted.get();
+            });
         }
 
         @Override
@@ -111,14 +112,22 @@ final class MessagePruning {
     private final class Scan {
         final Partition partition;
         final ArrayDeque<Range> ranges;
-        private final EmptyRanges empty;
+        final EmptyRanges empty;
+        private final PrunePlan plan;
         /** The number of messages that were read and not deleted. */
         long staying;
 
-        Scan(Partition partition, long end) {
+        /** Where the empty end of the previous page began, if the next page continues it. */
+        private long emptyFrom = Long.MAX_VALUE;
+
+        Scan(Partition partition, PrunePlan plan) {
+            this.plan = plan;
             this.partition = partition;
-            this.empty = emptyRanges.computeIfAbsent(partition, _ -> new EmptyRanges(partition.bucket()));
-            this.ranges = new ArrayDeque<>(empty.remaining(end));
+            this.empty = emptyRanges.compute(
+                    partition,
+                    (_, known) ->
+                            known != null && known.isValidFor(plan) ? known : new EmptyRanges(partition.bucket()));
+            this.ranges = new ArrayDeque<>(empty.remaining(Position.first(plan.before())));
         }
 
         CompletionStage<List<Location>> next(int limit) {
@@ -128,17 +137,22 @@ final class MessagePruning {
                     .thenApply(rows -> {
                         var locations = rows.stream()
                                 .map(row -> new Location(row.getLong("position"), ShardTables.string(row, "type")))
+                                .filter(location -> !empty.skipIfHeld(location.type(), location.position(), plan))
                                 .toList();
                         staying += locations.size();
-                        long next = range.from();
+                        long next = Math.min(emptyFrom, range.from());
                         for (var location : locations) {
                             empty.markEmpty(next, location.position());
                             next = location.position() + 1;
                         }
-                        if (locations.size() < limit) {
-                            empty.markEmpty(next, range.to() + 1);
-                        } else {
-                            ranges.addFirst(new Range(next, range.to()));
+                        long unread = (rows.size() < limit
+                                        ? range.to()
+                                        : rows.getLast().getLong("position"))
+                                + 1;
+                        empty.markEmpty(next, unread);
+                        emptyFrom = rows.size() < limit ? Long.MAX_VALUE : next;
+                        if (rows.size() == limit) {
+                            ranges.addFirst(new Range(unread, range.to()));
                         }
                         return locations;
                     });
@@ -152,11 +166,20 @@ final class MessagePruning {
                 .toList();
     }
 
-    private CompletionStage<Optional<Candidate>> candidate(Location location) {
+    private CompletionStage<Map<Candidate, PrunePlan.Old>> offers(List<Location> locations) {
+        return Parallel.all(locations, this::offer)
+                .thenApply(found -> found.stream()
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    private CompletionStage<Optional<Map.Entry<Candidate, PrunePlan.Old>>> offer(Location location) {
         return messages.at(location)
                 .thenCombine(
                         messages.runs(location.position()),
-                        (message, runs) -> message.map(one -> candidate(location, one, runs)));
+                        (message, runs) -> message.map(one -> Map.entry(
+                                candidate(location, one, runs),
+                                new PrunePlan.Old(one.type(), one.id(), one.accepted()))));
     }
 
     private static Candidate candidate(Location location, Message message, List<String> runs) {

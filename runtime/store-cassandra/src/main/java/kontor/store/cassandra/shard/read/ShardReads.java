@@ -27,6 +27,7 @@ import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.rows.StoredSchedule;
@@ -257,6 +258,11 @@ public final class ShardReads implements ShardRows {
 
     @Override
     public OldMessages<?> oldMessages(Instant before) {
-        return pruning.new Pass(before);
+        return pruning.new Pass(() -> before);
+    }
+
+    @Override
+    public CompletionStage<OldMessages<?>> oldMessages(PrunePlan plan) {
+        return CompletableFuture.completedStage(pruning.new Pass(plan));
     }
 }

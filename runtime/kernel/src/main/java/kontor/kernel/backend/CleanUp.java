@@ -1,0 +1,116 @@
+package kontor.kernel.backend;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.PrunePlan;
+import kontor.kernel.port.Pruned;
+import kontor.kernel.port.Store;
+
+/** Applies retention to a store: spares what runs still need, records how far each type is deleted, and prunes the rest. */
+public final class CleanUp {
+    private final Store store;
+    private final Supplier<Model> newest;
+    private final Executor threads;
+    private List<RetentionHolds.Hold> holds = List.of();
+
+    /** Creates the clean-up of a node. The {@code threads} may block, which those of the store must not. */
+    public CleanUp(Store store, Supplier<Model> newest, Executor threads) {
+        this.store = store;
+        this.newest = newest;
+        this.threads = threads;
+    }
+
+    /** Makes a pass over the messages before an instant, and returns the number that it has deleted. Blocks. */
+    public long run(Instant before) {
+        var model = newest.get();
+        var found = RetentionHolds.find(store, model, before, holds);
+        holds = found.all();
+        return await(store.prune(new Plan(model, before, found)));
+    }
+
+    /** Returns the holds of the last pass. */
+    public List<RetentionHolds.Hold> holds() {
+        return holds;
+    }
+
+    private final class Plan implements PrunePlan {
+        private final Model model;
+        private final Instant before;
+        private final RetentionHolds found;
+        private final Map<String, Instant> held = new HashMap<>();
+        private Pruned recorded = Pruned.NONE;
+
+        Plan(Model model, Instant before, RetentionHolds found) {
+            this.model = model;
+            this.before = before;
+            this.found = found;
+            for (var hold : found.all()) {
+                model.lineage()
+                        .spellings(hold.type())
+                        .forEach(name ->
+                                held.merge(name, hold.since(), BinaryOperator.minBy(Comparator.naturalOrder())));
+            }
+        }
+
+        @Override
+        public Instant before() {
+            return before;
+        }
+
+        @Override
+        public Map<String, Instant> held() {
+            return held;
+        }
+
+        @Override
+        public <M> CompletionStage<List<M>> approve(Map<M, Old> candidates) {
+            // A release that was deployed during the pass may wait for other types.
+            if (candidates.isEmpty() || !newest.get().release().equals(model.release())) {
+                return CompletableFuture.completedStage(List.of());
+            }
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        var free = found.withoutRelatives(candidates.values().stream()
+                                .filter(old -> old.accepted().isBefore(cutoff(old.type())))
+                                .toList());
+                        record(free.stream()
+                                .collect(Collectors.toMap(
+                                        Old::type,
+                                        Old::accepted,
+                                        BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()))));
+                        return candidates.keySet().stream()
+                                .filter(key -> free.contains(candidates.get(key)))
+                                .toList();
+                    },
+                    threads);
+        }
+
+        @Override
+        public CompletionStage<Instant> approveAll() {
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        record(Map.of(Pruned.ANY, found.oldest().minusNanos(1)));
+                        return found.oldest();
+                    },
+                    threads);
+        }
+
+        private void record(Map<String, Instant> latest) {
+            if (!recorded.and(latest).equals(recorded)) {
+                recorded = store.recordPruned(pruned -> pruned.and(latest));
+            }
+        }
+    }
+}
