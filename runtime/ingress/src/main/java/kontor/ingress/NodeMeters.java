@@ -1,5 +1,8 @@
 package kontor.ingress;
 
+import org.jetbrains.annotations.ApiStatus;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;
@@ -32,7 +35,8 @@ public final class NodeMeters implements Meters {
             List.of(RunState.COMPLETED, RunState.FAILED, RunState.REFUSED, RunState.CANCELLED);
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final Spans spans;
+    private final MultiGauge held = MultiGauge.builder("kontor.retention.held.seconds").description("How far beyond the retention period messages are kept for a wait").register(registry);
+private final Spans spans;
     private final MetersByName<Counter> accepted;
     private final MetersByName<Counter> written;
     private final MetersByName<RuleMeters> rules;
@@ -143,6 +147,10 @@ public final class NodeMeters implements Meters {
     }
 
     // --- recording
+
+/** Sets how far beyond the retention period each type is kept. */
+@ApiStatus.Internal
+public void held(Map<String, Long> seconds) { held.register(seconds.entrySet().stream().<MultiGauge.Row<?>>map(one -> MultiGauge.Row.of(Tags.of("type", one.getKey()), one::getValue)).toList(), true); }
 
     @Override
     public Spans spans() {

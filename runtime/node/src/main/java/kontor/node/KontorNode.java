@@ -59,7 +59,7 @@ public final class KontorNode implements AutoCloseable {
     private final PekkoNode pekko;
     private final Vendors vendors;
     private final Ingress ingress;
-    private final ScheduledExecutorService housekeeping;
+    private final Housekeeping housekeeping;
     private final Spans spans;
     private final Deployments deployments;
     private final Keys keys;
@@ -71,7 +71,7 @@ public final class KontorNode implements AutoCloseable {
     private boolean closed;
 
     private KontorNode(
-            NodeConfig config, NodeEntry entry, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans) {
+            NodeConfig config, NodeEntry entry, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans, Housekeeping housekeeping) {
         this.config = config;
         this.store = parts.store();
         this.files = parts.files();
@@ -86,7 +86,7 @@ public final class KontorNode implements AutoCloseable {
         this.pekko = pekko;
         this.ingress = ingress;
         this.spans = spans;
-        this.housekeeping = housekeeping(entry, store, pause);
+        this.housekeeping = housekeeping; housekeeping.start();
         files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 
@@ -138,7 +138,8 @@ public final class KontorNode implements AutoCloseable {
             var parts = NodeParts.open(config, candidate, meters, paused, opened, entry);
             var store = parts.store();
             var deployments = parts.deployments();
-            var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
+            var housekeeping = new Housekeeping(parts, entry, config.retention(), meters);
+var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var series = new RaisedSeries(store, parts.pause());
             var pekko = PekkoNode.start(
                     entry.joining(),
@@ -166,7 +167,7 @@ public final class KontorNode implements AutoCloseable {
             parts.links().listening(ingress.port());
             deployments.listen(deployed, parts.webhooks().before(ingress::serve));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
-            return new KontorNode(config, entry, parts, pekko, ingress, spans);
+            return new KontorNode(config, entry, parts, pekko, ingress, spans, housekeeping);
         } catch (RuntimeException | InterruptedException e) {
             opened.forEach(Runnable::run);
             throw e;
@@ -228,27 +229,6 @@ public final class KontorNode implements AutoCloseable {
     /** Shows the problems of the last edit in the console. An empty list clears them. */
     public void show(List<String> problems) {
         ingress.show(problems);
-    }
-
-    // Each node of a cluster prunes the shards that it owns.
-    private static ScheduledExecutorService housekeeping(NodeEntry entry, Store store, StoredPause pause) {
-        var executor = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("housekeeping").factory());
-        var _ = executor.scheduleWithFixedDelay(() -> prune(entry.retention(), store, pause), 5, 60, TimeUnit.MINUTES);
-        return executor;
-    }
-
-    private static void prune(Duration retention, Store store, StoredPause pause) {
-        if (pause.state().paused()) {
-            return;
-        }
-        store.prune(PekkoNode.dueUntil().minus(retention)).whenComplete((pruned, failure) -> {
-            if (failure != null) {
-                LOG.warn("old messages could not be deleted; retrying in an hour", failure);
-            } else if (pruned > 0) {
-                LOG.info("deleted {} messages older than {} with their runs", pruned, retention);
-            }
-        });
     }
 
     /** Whether the node is paused. */
@@ -327,7 +307,7 @@ public final class KontorNode implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        housekeeping.shutdownNow();
+        housekeeping.close();
         files.close();
         pekko.close();
         webhooks.close();

@@ -1,5 +1,8 @@
 package kontor.pekko;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ final class AwaitedTypes {
     final Batches<String, Message> messages = new Batches<>(ArrayList::new);
 
     /** The waits for which no earlier messages have been searched. */
-    final Batches<Reach, Waiting> waits = new Batches<>(LinkedHashSet::new);
+    final Batches<Reach, Search> waits = new Batches<>(LinkedHashSet::new);
 
     /** The types whose waits are all to be searched again. */
     final Batches<String, String> again = new Batches<>(LinkedHashSet::new);
@@ -38,7 +41,10 @@ final class AwaitedTypes {
         }
     }
 
-    void add(String type) {
+    /** A wait, and its shard's receiver of the result. A repeated search has none, and only reports a match. */
+record Search(Waiting waiting, @Nullable Consumer<Optional<Message>> result) {}
+
+void add(String type) {
         types.add(type);
     }
 

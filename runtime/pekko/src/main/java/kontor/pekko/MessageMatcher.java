@@ -1,5 +1,9 @@
 package kontor.pekko;
 
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
+import kontor.pekko.AwaitedTypes.Search;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -71,10 +75,10 @@ final class MessageMatcher {
     }
 
     /** Searches for a message that arrived before a wait was written. */
-    static void search(NodeContext node, Waiting wait) {
+    static void search(NodeContext node, Search search) { var wait = search.waiting();
         node.awaited().add(wait.type());
         var reach = Reach.of(wait, node.clock().instant());
-        if (node.awaited().waits.add(reach, wait)) {
+        if (node.awaited().waits.add(reach, search)) {
             findMessages(node, reach);
         }
     }
@@ -87,20 +91,26 @@ final class MessageMatcher {
         // Not on the caller's thread: after a start, this is the work for all waits of a shard.
         CompletableFuture.completedStage(new WaitQueries(node.model(), node.store()))
                 .thenComposeAsync(
-                        queries -> queries.arrived(reach.type(), waits),
+                        queries -> queries.arrived(reach.type(), waits.stream().map(Search::waiting).distinct().toList()),
                         node.system().executionContext())
                 .whenComplete((matches, failure) -> {
                     if (failure != null) {
-                        searchLater(node, waits, failure);
-                    } else {
-                        matches.forEach(match -> matched(node, match));
-                    }
+                        searchLater(node, waits, failure); } else { report(node, waits, matches); }
                     findMessages(node, reach);
                 });
     }
 
-    private static void searchLater(NodeContext node, List<Waiting> waits, Throwable failure) {
-        var run = waits.getFirst().run();
+    private static void report(NodeContext node, List<Search> searches, List<WaitQueries.Match> matches) {
+// The wait of a match may have been translated.
+var byWait = new HashMap<Map.Entry<String, Integer>, WaitQueries.Match>();
+matches.forEach(match -> byWait.put(Map.entry(match.waiting().run(), match.waiting().step()), match));
+for (var search : searches) {
+var found = Optional.ofNullable(byWait.get(Map.entry(search.waiting().run(), search.waiting().step())));
+if (search.result() == null) { found.ifPresent(match -> matched(node, match)); } else { search.result().accept(found.map(WaitQueries.Match::message)); }
+} }
+
+private static void searchLater(NodeContext node, List<Search> waits, Throwable failure) {
+        var run = waits.getFirst().waiting().run();
         try (var _ = MDC.putCloseable("run", run)) {
             LOG.warn("messages for run {} and {} others could not be read; retrying", run, waits.size() - 1, failure);
         }
@@ -144,8 +154,7 @@ final class MessageMatcher {
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; retrying", type, failure);
                 later(node, () -> searchAll(node, type));
-            } else {
-                waits.forEach(wait -> search(node, wait));
+            } else { waits.forEach(wait -> search(node, new Search(wait, null)));
             }
             readAll(node, type);
         });

@@ -1,5 +1,7 @@
 package kontor.pekko;
 
+import kontor.kernel.shard.WaitSearches;
+import kontor.kernel.port.Store.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
@@ -55,6 +57,7 @@ final class ShardActor {
     private final LocalEntities entities;
     private final RunExecutor runs;
     private final ShardDriver driver;
+private final WaitSearches searches;
     private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
@@ -105,7 +108,8 @@ final class ShardActor {
         this.runs = new RunExecutor(node, localShard);
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
-        this.recovered = new RecoveredCommits(snapshot);
+        this.searches = new WaitSearches(snapshot.waiting());
+this.recovered = new RecoveredCommits(snapshot);
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
         node.localShards().up(localShard);
@@ -203,7 +207,8 @@ final class ShardActor {
 
     private void handle(ShardCommand command) {
         var now = now();
-        if (driver.deploy(node.model(), now)) {
+if (searches.holds(command, now)) { return; }
+if (driver.deploy(node.model(), now)) {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
         }
@@ -339,7 +344,7 @@ final class ShardActor {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
-            case Effect.Search(var wait) -> MessageMatcher.search(node, wait);
+            case Effect.Search(var wait) -> search(wait);
             case Effect.Announce(var message) -> {
                 node.status().accepted(message.type());
                 RunTraces.accepted(message, node);
@@ -349,7 +354,12 @@ final class ShardActor {
         }
     }
 
-    private void tellEntity(EntityVersion entity, EntityInput decision) {
+    private void search(Waiting wait) {
+searches.begun(wait);
+MessageMatcher.search(node, new AwaitedTypes.Search(wait, found -> self.tell(new Task(() -> searches.ended(wait, found).forEach(this::handle)))));
+}
+
+private void tellEntity(EntityVersion entity, EntityInput decision) {
         entities.tell(new Routed.Decided(entity.noun(), entity.id(), decision, incarnation));
     }
 

@@ -59,6 +59,8 @@ class RetentionTest {
     private Model model;
     private VirtualNode node;
     private int messages;
+private Duration searchTime = Duration.ZERO;
+private final Chance searches = new Chance() { @Override public Duration searchTime() { return searchTime; } };
 
     private static void mark(Object what) {
         db.create($.Mark, new Mark("", String.valueOf(what), ""));
@@ -175,7 +177,11 @@ class RetentionTest {
                 }));
     }
 
-    private static Model code(Class<? extends Business> business) {
+    static final class Hasty implements Business {
+final Rule dun = on($.Bill.settled, bill -> { sleep(days(1)); mark(next($.Bell.rung, about(bill.id()), bell -> bell.listener() > 1, Duration.ofMinutes(10)).map(Bell::listener).orElse(0L)); });
+}
+
+private static Model code(Class<? extends Business> business) {
         return RehearsalModel.model(List.of(business, Cashier.class, Repair.class));
     }
 
@@ -187,8 +193,7 @@ class RetentionTest {
                 model,
                 store,
                 new OutsideWorld(Map.of(), Map.of()),
-                Chance.NONE,
-                new Transcript(),
+                searches, new Transcript(),
                 Rehearsal.START);
         node.retain(Retention.DEFAULT);
     }
@@ -371,4 +376,30 @@ class RetentionTest {
         assertThat(new Rehearsed(played).messages($.Bell.rung)).containsExactly(PAYMENT);
         assertThat(new Rehearsed(played).runs("set")).hasSize(1);
     }
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void neitherTheTimeoutNorANewerMessageOvertakesASlowSearch(boolean crashes) {
+searchTime = Duration.ofHours(1);
+start(Hasty.class);
+send("Bill.settled", BILL);
+send("Bell.rung", new Bell("b", 1, true));
+send("Bell.rung", PAYMENT);
+node.advance(days(1));
+send("Bell.rung", new Bell("b", 8, true));
+if (crashes) { node.crash(); }
+node.advance(days(1));
+assertThat(marks()).containsExactly("7");
+}
+
+@Test
+void aMessageAfterTheTimeoutDoesNotCountAlthoughTheSearchFindsIt() {
+searchTime = Duration.ofHours(1);
+start(Hasty.class);
+send("Bill.settled", BILL);
+node.advance(days(1).plusMinutes(30));
+send("Bell.rung", PAYMENT);
+node.advance(days(1));
+assertThat(marks()).containsExactly("0");
+}
 }

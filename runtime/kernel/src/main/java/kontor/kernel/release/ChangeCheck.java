@@ -1,5 +1,6 @@
 package kontor.kernel.release;
 
+import kontor.kernel.run.LostMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ public final class ChangeCheck {
     private final Inventory store;
     private final Consumer<String> progress;
     private final DataCheck data;
+private final LostMessages lost;
     private final ChangeReport report;
 
     /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
@@ -49,7 +51,8 @@ public final class ChangeCheck {
         this.store = store;
         this.progress = progress;
         this.model = code.model().in(store.catalog().deploymentOf(release, store::manifest));
-        this.data = new DataCheck(model, store, progress);
+        this.lost = new LostMessages(model, store.pruned());
+this.data = new DataCheck(model, store, progress);
         this.report = new ChangeReport(
                 release, new ArrayList<>(), data.problems(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         code.futileWaits()
@@ -75,13 +78,14 @@ public final class ChangeCheck {
 
     private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
         var check = new RunsCheck(model, store, rule);
-        store.runs(rule).limit(most).forEach(run -> {
+        var doubtful = new DoubtfulWaits(lost);
+store.runs(rule).limit(most).forEach(run -> { doubtful.add(run.run());
             try {
                 check.count(
                         run,
                         Resumption.follows(run.run(), model)
                                 ? Optional.empty()
-                                : replay.apply(model, store.isLive() ? run.atRest() : run));
+                                : lost.obstacle(run).or(() -> replay.apply(model, store.isLive() ? run.atRest() : run)));
             } catch (NotTried e) {
                 check.countUntried(run, String.valueOf(e.getMessage()));
             }
@@ -91,6 +95,7 @@ public final class ChangeCheck {
             report.runs().add(check.runs());
         }
         report.waits().addAll(check.waits());
+report.notes().addAll(doubtful.lines());
         if (open > most) {
             report.notes()
                     .add(rule + ": " + most + " of " + ChangeReport.count(open, "run")

@@ -1,5 +1,6 @@
 package kontor.kernel.release;
 
+import kontor.kernel.port.Pruned;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,10 @@ public interface Inventory {
     }
 
     Manifest manifest(String release);
+
+/** Returns how far retention has deleted messages. */
+@ApiStatus.Internal
+default Pruned pruned() { return Pruned.NONE; }
 
     /** Returns the number of open runs by rule. */
     Map<String, Long> openRuns();

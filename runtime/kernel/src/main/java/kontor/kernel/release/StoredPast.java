@@ -1,5 +1,7 @@
 package kontor.kernel.release;
 
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -61,7 +63,9 @@ public record StoredPast(Store store, Model model, InstantSource clock, int shar
                 .findFirst()
                 .orElse(time);
         var now = newest.isAfter(time) ? newest : time;
-        return new Overview(now, keptSince((isLive ? now : newest).minus(retention)), shards, await(store.schedules()));
+        // Messages that are held for a wait are older than the complete part of the log.
+var complete = await(store.pruned()).latest().values().stream().map(deleted -> deleted.plusNanos(1)).reduce(keptSince((isLive ? now : newest).minus(retention)), BinaryOperator.maxBy(Comparator.naturalOrder()));
+return new Overview(now, complete, shards, await(store.schedules()));
     }
 
     // Retention deletes late, and may have been longer. An old message that it would not spare shows how far it has

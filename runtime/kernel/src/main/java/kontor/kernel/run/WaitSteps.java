@@ -86,7 +86,7 @@ public final class WaitSteps {
         if (!first(cases, until, _ -> true).isNull()) {
             return false;
         }
-        // The timer of a time in the past fires before the search for earlier messages has ended.
+        // A manual wake does not wait for the search for earlier messages, and recorded runs have this step.
         var late = Values.done(steps.read(StepKind.ARRIVED, "", Json.object(), step -> new Done(arrived(step, cases))));
         return late.isNull() || !take(cases, late);
     }

@@ -12,7 +12,7 @@
  *   <li>how they end and continue: {@code RunCompletion}, {@code Attempts}, {@code SuspendedRuns}, {@code Operations},
  *       {@code BatchMembers};
  *   <li>{@link kontor.kernel.shard.ShardMachine}, which builds these parts and gives each command to one, and
- *       {@link kontor.kernel.shard.ShardDriver}, which writes its decisions.
+ *       {@link kontor.kernel.shard.ShardDriver}, which writes its decisions. {@code WaitSearches} stands in front of it.
  * </ol>
  */
 @PublicApi

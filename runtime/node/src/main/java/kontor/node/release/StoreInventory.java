@@ -1,5 +1,9 @@
 package kontor.node.release;
 
+import kontor.pekko.PekkoNode;
+import kontor.kernel.port.Pruned;
+import org.jetbrains.annotations.ApiStatus;
+import java.time.Duration;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -34,6 +38,7 @@ public final class StoreInventory implements Inventory {
     private final ReleaseStore releases;
     private final boolean live;
     private final Map<Configured, Set<String>> configured;
+private @Nullable Duration retention;
 
     /** Creates the inventory of a store on which this process runs no node. */
     public StoreInventory(JournalStore store) {
@@ -52,7 +57,17 @@ public final class StoreInventory implements Inventory {
         this.live = hasNode || store.shared();
     }
 
-    @Override
+    /** Sets the period by which a store that only earlier versions have used is taken to be pruned. */
+@ApiStatus.Internal
+public StoreInventory retaining(Duration period) { retention = period; return this; }
+
+@Override
+public Pruned pruned() {
+var pruned = await(store.pruned());
+return retention == null ? pruned : pruned.orUnrecorded(PekkoNode.CLOCK.instant().minus(retention));
+}
+
+@Override
     public boolean isLive() {
         return live;
     }

@@ -45,7 +45,10 @@ public interface Chance {
         return null;
     }
 
-    /** Returns the refusal of the next write, or null if the store accepts it. */
+    /** How long the search for the earlier messages of a wait takes. */
+default Duration searchTime() { return Duration.ZERO; }
+
+/** Returns the refusal of the next write, or null if the store accepts it. */
     default @Nullable KontorException refusal() {
         return null;
     }

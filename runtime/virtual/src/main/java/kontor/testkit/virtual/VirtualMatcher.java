@@ -1,5 +1,6 @@
 package kontor.testkit.virtual;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,9 +32,9 @@ final class VirtualMatcher {
         queries.matches(waits, List.of(message), Wanted::matches).forEach(this::matched);
     }
 
-    void search(Waiting wait) {
+    Optional<Message> search(Waiting wait) {
         awaited.add(wait.type());
-        search(wait.type(), List.of(wait));
+        return context.join(queries().arrived(wait));
     }
 
     private void search(String type, List<Waiting> waits) {

@@ -1,5 +1,7 @@
 package kontor.testkit.virtual;
 
+import kontor.kernel.shard.WaitSearches;
+import kontor.kernel.port.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -51,6 +53,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
+private WaitSearches searches = new WaitSearches(List.of());
     private final VirtualRuns runs;
     private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
@@ -237,6 +240,7 @@ final class VirtualShard implements ShardDriver.Host {
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
         incarnation.reserved().recover(snapshot);
+searches = new WaitSearches(snapshot.waiting());
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
         machine.nameRuns(context.outside::named);
@@ -315,7 +319,7 @@ final class VirtualShard implements ShardDriver.Host {
             if (command instanceof ShardCommand.Acknowledged) {
                 nudgeLater();
             }
-            driver().handle(command, now);
+            if (!searches.holds(command, now)) { driver().handle(command, now); }
         }
         proceed();
         if (driver().machine().needsNudge()) {
@@ -417,12 +421,23 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> query(() -> queries.page(page));
             case Effect.FindTick find -> query(() -> queries.tick(find));
-            case Effect.Search(var waiting) -> task(() -> node.waits().search(waiting));
+            case Effect.Search(var waiting) -> search(waiting);
             case Effect.Announce(var message) -> task(() -> node.waits().announce(message));
         }
     }
 
-    private void decided(EntityVersion entity, EntityInput decision) {
+    private void search(Store.Waiting wait) {
+searches.begun(wait);
+var search = alive(() -> task(() -> {
+// Ahead of the commands that have arrived meanwhile, as in an actor.
+searches.ended(wait, node.waits().search(wait)).reversed().forEach(inbound::addFirst);
+step();
+}));
+var time = context.chance.searchTime();
+if (time.isZero()) { search.run(); } else { context.timers.at(context.now().plus(time), search); }
+}
+
+private void decided(EntityVersion entity, EntityInput decision) {
         var noun = context.model.noun(entity.noun());
         if (noun != null) {
             context.delayed(alive(() -> task(() -> deliver(noun, entity.id(), decision))));

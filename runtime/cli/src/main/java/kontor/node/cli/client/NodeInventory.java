@@ -1,5 +1,8 @@
 package kontor.node.cli.client;
 
+import kontor.kernel.run.Retention;
+import kontor.kernel.port.Pruned;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +29,7 @@ public final class NodeInventory implements Inventory {
             Catalog catalog,
             List<String> nouns,
             Map<String, Long> openRuns,
-            @Nullable Map<Configured, Set<String>> configured) {}
+            @Nullable Map<Configured, Set<String>> configured, @Nullable Pruned pruned) {}
 
     public NodeInventory(NodeClient client) {
         this.client = client;
@@ -43,7 +46,11 @@ public final class NodeInventory implements Inventory {
         return Objects.requireNonNullElse(overview.configured(), Map.of());
     }
 
-    @Override
+    // An older node does not say how long it retains messages.
+@Override
+public Pruned pruned() { return Objects.requireNonNullElse(overview.pruned(), Pruned.NONE).orUnrecorded(Instant.now().minus(Retention.DEFAULT)); }
+
+@Override
     public Catalog catalog() {
         return overview.catalog();
     }

@@ -58,7 +58,8 @@ final class StoreChecks {
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             checks.add(ReservationCheck.of(store.inner(), model));
-            checks.addAll(pause(store));
+            checks.add(RetentionCheck.of(store.inner(), model, config.retention()));
+checks.addAll(pause(store));
             checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             checks.addAll(databases(store));
             clock(store).ifPresent(checks::add);

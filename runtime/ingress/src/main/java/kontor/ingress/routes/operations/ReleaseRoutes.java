@@ -84,7 +84,7 @@ public final class ReleaseRoutes {
                 inventory.nouns(),
                 "openRuns",
                 inventory.openRuns(),
-                "configured",
+                "pruned", inventory.pruned(), "configured",
                 inventory.configured()));
     }
 
