@@ -1,10 +1,9 @@
 package kontor.ingress;
 
-import org.jetbrains.annotations.ApiStatus;
-import io.micrometer.core.instrument.Tags;
-import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -21,6 +20,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Spans;
 import kontor.kernel.run.RunState;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A node's meters for Prometheus. Each type, rule and noun of the model is registered at zero from the start, so that
@@ -35,8 +35,10 @@ public final class NodeMeters implements Meters {
             List.of(RunState.COMPLETED, RunState.FAILED, RunState.REFUSED, RunState.CANCELLED);
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final MultiGauge held = MultiGauge.builder("kontor.retention.held.seconds").description("How far beyond the retention period messages are kept for a wait").register(registry);
-private final Spans spans;
+    private final MultiGauge held = MultiGauge.builder("kontor.retention.held.seconds")
+            .description("How far beyond the retention period messages are kept for a wait")
+            .register(registry);
+    private final Spans spans;
     private final MetersByName<Counter> accepted;
     private final MetersByName<Counter> written;
     private final MetersByName<RuleMeters> rules;
@@ -148,9 +150,15 @@ private final Spans spans;
 
     // --- recording
 
-/** Sets how far beyond the retention period each type is kept. */
-@ApiStatus.Internal
-public void held(Map<String, Long> seconds) { held.register(seconds.entrySet().stream().<MultiGauge.Row<?>>map(one -> MultiGauge.Row.of(Tags.of("type", one.getKey()), one::getValue)).toList(), true); }
+    /** Sets how far beyond the retention period each type is kept. */
+    @ApiStatus.Internal
+    public void held(Map<String, Long> seconds) {
+        held.register(
+                seconds.entrySet().stream()
+                        .<MultiGauge.Row<?>>map(one -> MultiGauge.Row.of(Tags.of("type", one.getKey()), one::getValue))
+                        .toList(),
+                true);
+    }
 
     @Override
     public Spans spans() {

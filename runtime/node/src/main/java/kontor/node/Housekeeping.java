@@ -1,38 +1,38 @@
 package kontor.node;
 
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kontor.ingress.NodeMeters;
-import kontor.pekko.PekkoNode;
 import kontor.kernel.Names;
-import kontor.kernel.backend.RetentionHolds;
 import kontor.kernel.backend.CleanUp;
+import kontor.kernel.backend.RetentionHolds;
+import kontor.kernel.model.Model;
+import kontor.kernel.port.Pruned;
+import kontor.kernel.port.Store;
+import kontor.kernel.release.DoubtfulWaits;
 import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
-import kontor.kernel.model.Model;
-import kontor.kernel.port.Store;
-import kontor.kernel.port.Pruned;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.TreeMap;
-import java.util.Map;
-import static kontor.kernel.port.Futures.await;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
-import kontor.kernel.release.DoubtfulWaits;
 import kontor.node.restore.StoredPause;
+import kontor.pekko.PekkoNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Cleans up a node's store once an hour, and reports what holds messages back. */
 final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
 
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("housekeeping").factory());
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("housekeeping").factory());
     private final Store store;
     private final Supplier<Model> model;
     private final NodeEntry entry;
@@ -59,12 +59,15 @@ final class Housekeeping implements AutoCloseable {
     private void warnOfEarlierLosses(Pruned pruned) {
         if (!model.get().deployment().awaited().isEmpty()) {
             var doubtful = new DoubtfulWaits(new LostMessages(model.get(), pruned));
-            Stream.concat(OpenRun.STATES.stream(), Stream.of(RunState.FAILED)).forEach(state -> RetentionHolds.eachRun(store, state, doubtful::add));
+            Stream.concat(OpenRun.STATES.stream(), Stream.of(RunState.FAILED))
+                    .forEach(state -> RetentionHolds.eachRun(store, state, doubtful::add));
             doubtful.lines().forEach(LOG::warn);
         }
     }
 
-    void start() { var _ = executor.scheduleWithFixedDelay(this::prune, 5, 60, TimeUnit.MINUTES); }
+    void start() {
+        var _ = executor.scheduleWithFixedDelay(this::prune, 5, 60, TimeUnit.MINUTES);
+    }
 
     private void prune() {
         try {
@@ -73,7 +76,9 @@ final class Housekeeping implements AutoCloseable {
                 var before = PekkoNode.dueUntil().minus(retention);
                 long pruned = cleanUp.run(before);
                 measure(before);
-                if (pruned > 0) { LOG.info("deleted {} messages older than {} with their runs", pruned, retention); }
+                if (pruned > 0) {
+                    LOG.info("deleted {} messages older than {} with their runs", pruned, retention);
+                }
             }
         } catch (RuntimeException e) {
             LOG.warn("old messages could not be deleted; retrying in an hour", e);
@@ -83,10 +88,14 @@ final class Housekeeping implements AutoCloseable {
     private void measure(Instant before) {
         var seconds = new TreeMap<>(Map.of(Names.TASK_COMPLETED, 0L));
         model.get().deployment().awaited().forEach(type -> seconds.put(type, 0L));
-        cleanUp.holds().forEach(hold -> seconds.put(hold.type(), Duration.between(hold.since(), before).toSeconds()));
+        cleanUp.holds()
+                .forEach(hold -> seconds.put(
+                        hold.type(), Duration.between(hold.since(), before).toSeconds()));
         meters.held(seconds);
     }
 
     @Override
-    public void close() { executor.shutdownNow(); }
+    public void close() {
+        executor.shutdownNow();
+    }
 }

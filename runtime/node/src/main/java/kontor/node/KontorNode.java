@@ -5,9 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kontor.connectors.KeysConnector;
 import kontor.connectors.MailConnector;
@@ -22,7 +19,6 @@ import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Spans;
-import kontor.kernel.port.Store;
 import kontor.kernel.release.ChangeReport;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
@@ -71,7 +67,13 @@ public final class KontorNode implements AutoCloseable {
     private boolean closed;
 
     private KontorNode(
-            NodeConfig config, NodeEntry entry, NodeParts parts, PekkoNode pekko, Ingress ingress, Spans spans, Housekeeping housekeeping) {
+            NodeConfig config,
+            NodeEntry entry,
+            NodeParts parts,
+            PekkoNode pekko,
+            Ingress ingress,
+            Spans spans,
+            Housekeeping housekeeping) {
         this.config = config;
         this.store = parts.store();
         this.files = parts.files();
@@ -86,7 +88,8 @@ public final class KontorNode implements AutoCloseable {
         this.pekko = pekko;
         this.ingress = ingress;
         this.spans = spans;
-        this.housekeeping = housekeeping; housekeeping.start();
+        this.housekeeping = housekeeping;
+        housekeeping.start();
         files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 
@@ -139,7 +142,7 @@ public final class KontorNode implements AutoCloseable {
             var store = parts.store();
             var deployments = parts.deployments();
             var housekeeping = new Housekeeping(parts, entry, config.retention(), meters);
-var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
+            var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var series = new RaisedSeries(store, parts.pause());
             var pekko = PekkoNode.start(
                     entry.joining(),

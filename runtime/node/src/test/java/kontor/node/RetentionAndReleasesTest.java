@@ -1,31 +1,39 @@
 package kontor.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
 import kontor.kernel.backend.CleanUp;
 import kontor.kernel.port.Pruned;
-import java.time.Instant;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
 import kontor.node.change.Choir;
 import kontor.node.change.Stage;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Retention under stored releases, and what the check of a deployment says about it. */
 @Tag("slow")
 class RetentionAndReleasesTest {
-    private static final String WAIT = "next($.Singer.answered, about(singer.id()), java.time.Duration.ZERO).orElseThrow();";
+    private static final String WAIT =
+            "next($.Singer.answered, about(singer.id()), java.time.Duration.ZERO).orElseThrow();";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static String joinAndAnswer(Stage stage, String singer) {
         var run = Choir.join(stage.operator(), singer);
-        stage.operator().write("POST", "/events", "{'type':'Singer.answered','id':'%s','data':{'who':'%<s'}}".formatted(singer));
+        stage.operator()
+                .write(
+                        "POST",
+                        "/events",
+                        "{'type':'Singer.answered','id':'%s','data':{'who':'%<s'}}".formatted(singer));
         return run;
     }
 
     private static void cleanUp(KontorNode node) {
-        new CleanUp(node.store(), node.deployments().live()::get, Thread::startVirtualThread).run(Instant.now().plusSeconds(60));
+        new CleanUp(node.store(), node.deployments().live()::get, Thread::startVirtualThread)
+                .run(Instant.now().plusSeconds(60));
     }
 
     @Test
@@ -37,8 +45,10 @@ class RetentionAndReleasesTest {
             var late = joinAndAnswer(stage, "bob");
             Choir.join(stage.operator(), "last");
 
-            var renamed = Choir.then(WAIT.replace("answered", "replied")).edit("@Verb public record Answered", "@Verb @Was(\"answered\") public record Replied");
-            assertThat(stage.deploy(renamed).lines()).anyMatch(line -> line.contains("3 move, 1 stay") && line.contains("Singer.replied"));
+            var renamed = Choir.then(WAIT.replace("answered", "replied"))
+                    .edit("@Verb public record Answered", "@Verb @Was(\"answered\") public record Replied");
+            assertThat(stage.deploy(renamed).lines())
+                    .anyMatch(line -> line.contains("3 move, 1 stay") && line.contains("Singer.replied"));
             cleanUp(stage.node());
             stage.operator().finish(early);
             stage.operator().finish(late);
@@ -53,7 +63,8 @@ class RetentionAndReleasesTest {
             stage.node().store().recordPruned(_ -> Pruned.NONE.orUnrecorded(upgraded));
 
             assertThat(stage.deploy(Choir.then(WAIT + "mail(\"Bye\");")).lines())
-                .anyMatch(line -> line.contains("KON-1170") && line.contains(run)).anyMatch(line -> line.contains("1 move"));
+                    .anyMatch(line -> line.contains("KON-1170") && line.contains(run))
+                    .anyMatch(line -> line.contains("1 move"));
             stage.operator().finish(run);
         }
     }

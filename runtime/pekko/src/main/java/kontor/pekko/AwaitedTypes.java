@@ -1,17 +1,17 @@
 package kontor.pekko;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Consumer;
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message types that runs of this node wait for, and the work of the {@link MessageMatcher} that has not begun. At most one
@@ -42,9 +42,9 @@ final class AwaitedTypes {
     }
 
     /** A wait, and its shard's receiver of the result. A repeated search has none, and only reports a match. */
-record Search(Waiting waiting, @Nullable Consumer<Optional<Message>> result) {}
+    record Search(Waiting waiting, @Nullable Consumer<Optional<Message>> result) {}
 
-void add(String type) {
+    void add(String type) {
         types.add(type);
     }
 

@@ -1,11 +1,10 @@
 package kontor.pekko;
 
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
-import kontor.pekko.AwaitedTypes.Search;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import kontor.kernel.message.Message;
@@ -14,6 +13,7 @@ import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
 import kontor.pekko.AwaitedTypes.Reach;
+import kontor.pekko.AwaitedTypes.Search;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -75,7 +75,8 @@ final class MessageMatcher {
     }
 
     /** Searches for a message that arrived before a wait was written. */
-    static void search(NodeContext node, Search search) { var wait = search.waiting();
+    static void search(NodeContext node, Search search) {
+        var wait = search.waiting();
         node.awaited().add(wait.type());
         var reach = Reach.of(wait, node.clock().instant());
         if (node.awaited().waits.add(reach, search)) {
@@ -91,25 +92,37 @@ final class MessageMatcher {
         // Not on the caller's thread: after a start, this is the work for all waits of a shard.
         CompletableFuture.completedStage(new WaitQueries(node.model(), node.store()))
                 .thenComposeAsync(
-                        queries -> queries.arrived(reach.type(), waits.stream().map(Search::waiting).distinct().toList()),
+                        queries -> queries.arrived(
+                                reach.type(),
+                                waits.stream().map(Search::waiting).distinct().toList()),
                         node.system().executionContext())
                 .whenComplete((matches, failure) -> {
                     if (failure != null) {
-                        searchLater(node, waits, failure); } else { report(node, waits, matches); }
+                        searchLater(node, waits, failure);
+                    } else {
+                        report(node, waits, matches);
+                    }
                     findMessages(node, reach);
                 });
     }
 
     private static void report(NodeContext node, List<Search> searches, List<WaitQueries.Match> matches) {
-// The wait of a match may have been translated.
-var byWait = new HashMap<Map.Entry<String, Integer>, WaitQueries.Match>();
-matches.forEach(match -> byWait.put(Map.entry(match.waiting().run(), match.waiting().step()), match));
-for (var search : searches) {
-var found = Optional.ofNullable(byWait.get(Map.entry(search.waiting().run(), search.waiting().step())));
-if (search.result() == null) { found.ifPresent(match -> matched(node, match)); } else { search.result().accept(found.map(WaitQueries.Match::message)); }
-} }
+        // The wait of a match may have been translated.
+        var byWait = new HashMap<Map.Entry<String, Integer>, WaitQueries.Match>();
+        matches.forEach(match ->
+                byWait.put(Map.entry(match.waiting().run(), match.waiting().step()), match));
+        for (var search : searches) {
+            var found = Optional.ofNullable(byWait.get(
+                    Map.entry(search.waiting().run(), search.waiting().step())));
+            if (search.result() == null) {
+                found.ifPresent(match -> matched(node, match));
+            } else {
+                search.result().accept(found.map(WaitQueries.Match::message));
+            }
+        }
+    }
 
-private static void searchLater(NodeContext node, List<Search> waits, Throwable failure) {
+    private static void searchLater(NodeContext node, List<Search> waits, Throwable failure) {
         var run = waits.getFirst().waiting().run();
         try (var _ = MDC.putCloseable("run", run)) {
             LOG.warn("messages for run {} and {} others could not be read; retrying", run, waits.size() - 1, failure);
@@ -154,7 +167,8 @@ private static void searchLater(NodeContext node, List<Search> waits, Throwable 
             if (failure != null) {
                 LOG.warn("waits for {} could not be read; retrying", type, failure);
                 later(node, () -> searchAll(node, type));
-            } else { waits.forEach(wait -> search(node, new Search(wait, null)));
+            } else {
+                waits.forEach(wait -> search(node, new Search(wait, null)));
             }
             readAll(node, type);
         });

@@ -1,7 +1,5 @@
 package kontor.pekko;
 
-import kontor.kernel.shard.WaitSearches;
-import kontor.kernel.port.Store.Waiting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.IdentityHashMap;
@@ -13,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.rate.Buckets;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
@@ -23,6 +22,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
+import kontor.kernel.shard.WaitSearches;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.Cancellable;
@@ -57,7 +57,7 @@ final class ShardActor {
     private final LocalEntities entities;
     private final RunExecutor runs;
     private final ShardDriver driver;
-private final WaitSearches searches;
+    private final WaitSearches searches;
     private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
@@ -109,7 +109,7 @@ private final WaitSearches searches;
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
         this.searches = new WaitSearches(snapshot.waiting());
-this.recovered = new RecoveredCommits(snapshot);
+        this.recovered = new RecoveredCommits(snapshot);
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
         node.localShards().up(localShard);
@@ -207,8 +207,10 @@ this.recovered = new RecoveredCommits(snapshot);
 
     private void handle(ShardCommand command) {
         var now = now();
-if (searches.holds(command, now)) { return; }
-if (driver.deploy(node.model(), now)) {
+        if (searches.holds(command, now)) {
+            return;
+        }
+        if (driver.deploy(node.model(), now)) {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
         }
@@ -355,11 +357,16 @@ if (driver.deploy(node.model(), now)) {
     }
 
     private void search(Waiting wait) {
-searches.begun(wait);
-MessageMatcher.search(node, new AwaitedTypes.Search(wait, found -> self.tell(new Task(() -> searches.ended(wait, found).forEach(this::handle)))));
-}
+        searches.begun(wait);
+        MessageMatcher.search(
+                node,
+                new AwaitedTypes.Search(
+                        wait,
+                        found -> self.tell(
+                                new Task(() -> searches.ended(wait, found).forEach(this::handle)))));
+    }
 
-private void tellEntity(EntityVersion entity, EntityInput decision) {
+    private void tellEntity(EntityVersion entity, EntityInput decision) {
         entities.tell(new Routed.Decided(entity.noun(), entity.id(), decision, incarnation));
     }
 

@@ -10,6 +10,7 @@ import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.undo;
 import static kontor.sdk.Do.unless;
+import static kontor.sdk.Do.user;
 import static kontor.sdk.Do.where;
 import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import kontor.kernel.backend.RetentionHolds;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Deployment;
@@ -33,8 +35,10 @@ import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.where.Filter;
 import kontor.sdk.Business;
+import kontor.sdk.Question;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
+import kontor.sdk.builtin.Task;
 import kontor.sdk.words.Event;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.virtual.Chance;
@@ -59,8 +63,13 @@ class RetentionTest {
     private Model model;
     private VirtualNode node;
     private int messages;
-private Duration searchTime = Duration.ZERO;
-private final Chance searches = new Chance() { @Override public Duration searchTime() { return searchTime; } };
+    private Duration searchTime = Duration.ZERO;
+    private final Chance searches = new Chance() {
+        @Override
+        public Duration searchTime() {
+            return searchTime;
+        }
+    };
 
     private static void mark(Object what) {
         db.create($.Mark, new Mark("", String.valueOf(what), ""));
@@ -178,10 +187,30 @@ private final Chance searches = new Chance() { @Override public Duration searchT
     }
 
     static final class Hasty implements Business {
-final Rule dun = on($.Bill.settled, bill -> { sleep(days(1)); mark(next($.Bell.rung, about(bill.id()), bell -> bell.listener() > 1, Duration.ofMinutes(10)).map(Bell::listener).orElse(0L)); });
-}
+        final Rule dun = on($.Bill.settled, bill -> {
+            sleep(days(1));
+            mark(next($.Bell.rung, about(bill.id()), bell -> bell.listener() > 1, Duration.ofMinutes(10))
+                    .map(Bell::listener)
+                    .orElse(0L));
+        });
+    }
 
-private static Model code(Class<? extends Business> business) {
+    static final class Debounced implements Business {
+        final Rule dun = on($.Bill.settled, bill -> mark(db.get($.Tally, "t").id() + bill.amount()))
+                .retry(Retry.never())
+                .debounce(Duration.ofSeconds(1), Bill::id);
+    }
+
+    interface Asks {
+        final class Dunning implements Business {
+            final Rule dun = on($.Bill.settled, _ -> {
+                sleep(days(45));
+                mark(user.decide(Question.choice("fee", "Charge?", "yes", "no")).outcome());
+            });
+        }
+    }
+
+    private static Model code(Class<? extends Business> business) {
         return RehearsalModel.model(List.of(business, Cashier.class, Repair.class));
     }
 
@@ -193,7 +222,8 @@ private static Model code(Class<? extends Business> business) {
                 model,
                 store,
                 new OutsideWorld(Map.of(), Map.of()),
-                searches, new Transcript(),
+                searches,
+                new Transcript(),
                 Rehearsal.START);
         node.retain(Retention.DEFAULT);
     }
@@ -377,29 +407,58 @@ private static Model code(Class<? extends Business> business) {
         assertThat(new Rehearsed(played).runs("set")).hasSize(1);
     }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void neitherTheTimeoutNorANewerMessageOvertakesASlowSearch(boolean crashes) {
-searchTime = Duration.ofHours(1);
-start(Hasty.class);
-send("Bill.settled", BILL);
-send("Bell.rung", new Bell("b", 1, true));
-send("Bell.rung", PAYMENT);
-node.advance(days(1));
-send("Bell.rung", new Bell("b", 8, true));
-if (crashes) { node.crash(); }
-node.advance(days(1));
-assertThat(marks()).containsExactly("7");
-}
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void neitherTheTimeoutNorANewerMessageOvertakesASlowSearch(boolean crashes) {
+        searchTime = Duration.ofHours(1);
+        start(Hasty.class);
+        send("Bill.settled", BILL);
+        send("Bell.rung", new Bell("b", 1, true));
+        send("Bell.rung", PAYMENT);
+        node.advance(days(1));
+        send("Bell.rung", new Bell("b", 8, true));
+        if (crashes) {
+            node.crash();
+        }
+        node.advance(days(1));
+        assertThat(marks()).containsExactly("7");
+    }
 
-@Test
-void aMessageAfterTheTimeoutDoesNotCountAlthoughTheSearchFindsIt() {
-searchTime = Duration.ofHours(1);
-start(Hasty.class);
-send("Bill.settled", BILL);
-node.advance(days(1).plusMinutes(30));
-send("Bell.rung", PAYMENT);
-node.advance(days(1));
-assertThat(marks()).containsExactly("0");
-}
+    @Test
+    void aMessageAfterTheTimeoutDoesNotCountAlthoughTheSearchFindsIt() {
+        searchTime = Duration.ofHours(1);
+        start(Hasty.class);
+        send("Bill.settled", BILL);
+        node.advance(days(1).plusMinutes(30));
+        send("Bell.rung", PAYMENT);
+        node.advance(days(1));
+        assertThat(marks()).containsExactly("0");
+    }
+
+    @Test
+    void aFailedDebouncedRunIsSupersededByARunOfLongAgo() {
+        start(Debounced.class);
+        send("Bill.settled", BILL);
+        send("Tally.hit", new Tally.Hit("t", "", 0));
+        send("Bill.settled", new Bill("b", "o", 2));
+        node.advance(days(60));
+        repairAndRetry(runs().getFirst());
+        assertThat(marks()).containsExactly("t2");
+    }
+
+    @Test
+    void aRunMovesToANewTaskAlthoughTheAnswersToOtherTasksAreGone() {
+        start(Sleeps.Dunning.class);
+        billAndPay();
+        store.recordPruned(record -> record.and(Map.of("Task.completed", node.now())));
+        deploy(Asks.Dunning.class);
+        node.advance(days(50));
+        assertThat(RetentionHolds.find(store, model, node.now(), List.of()).all())
+                .extracting(RetentionHolds.Hold::type)
+                .containsExactly("Task.completed");
+        send(
+                "Task.complete",
+                new Task.Complete(join(store.ids("Task", Filter.EVERY, null, 1)).getFirst(), "yes", null));
+        assertThat(marks()).containsExactly("yes");
+    }
 }

@@ -18,8 +18,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.Names;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
@@ -83,12 +85,23 @@ public final class RetentionHolds {
         var since = accepted(ancestors.isEmpty() ? run : ancestors.getLast());
         if (since.isBefore(before)) {
             oldest = since.isBefore(oldest) ? since : oldest;
-            Stream.concat(model.awaitedByOwn(run).stream(), model.awaitedByNewest(run).stream())
+            Stream.of(model.awaitedByOwn(run), model.awaitedByNewest(run), superseding(run))
+                    .flatMap(Set::stream)
                     .map(type -> type.equals(Names.OWN_TASKS) ? Names.TASK_COMPLETED : type)
                     .map(type -> model.verb(type) instanceof VerbModel verb ? verb.name() : type)
                     .forEach(type -> byType.merge(
                             type, new Hold(type, since, run), BinaryOperator.minBy(Comparator.comparing(Hold::since))));
         }
+    }
+
+    // When such a run continues, it searches the log for a newer message that has taken its place.
+    private Set<String> superseding(RunRecord run) {
+        return run.row() == null
+                        && run.state() != RunState.SLEEPING
+                        && model.rule(run.rule()) instanceof RuleModel rule
+                        && rule.flow().collect() instanceof FlowControl.Debounce
+                ? Set.of(run.type())
+                : Set.of();
     }
 
     private boolean mayContinue(RunRecord run) {

@@ -1,6 +1,5 @@
 package kontor.kernel.release;
 
-import kontor.kernel.run.LostMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ public final class ChangeCheck {
     private final Inventory store;
     private final Consumer<String> progress;
     private final DataCheck data;
-private final LostMessages lost;
+    private final LostMessages lost;
     private final ChangeReport report;
 
     /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
@@ -52,7 +52,7 @@ private final LostMessages lost;
         this.progress = progress;
         this.model = code.model().in(store.catalog().deploymentOf(release, store::manifest));
         this.lost = new LostMessages(model, store.pruned());
-this.data = new DataCheck(model, store, progress);
+        this.data = new DataCheck(model, store, progress);
         this.report = new ChangeReport(
                 release, new ArrayList<>(), data.problems(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         code.futileWaits()
@@ -79,13 +79,15 @@ this.data = new DataCheck(model, store, progress);
     private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
         var check = new RunsCheck(model, store, rule);
         var doubtful = new DoubtfulWaits(lost);
-store.runs(rule).limit(most).forEach(run -> { doubtful.add(run.run());
+        store.runs(rule).limit(most).forEach(run -> {
+            doubtful.add(run.run());
             try {
                 check.count(
                         run,
                         Resumption.follows(run.run(), model)
                                 ? Optional.empty()
-                                : lost.obstacle(run).or(() -> replay.apply(model, store.isLive() ? run.atRest() : run)));
+                                : lost.obstacle(run)
+                                        .or(() -> replay.apply(model, store.isLive() ? run.atRest() : run)));
             } catch (NotTried e) {
                 check.countUntried(run, String.valueOf(e.getMessage()));
             }
@@ -95,7 +97,7 @@ store.runs(rule).limit(most).forEach(run -> { doubtful.add(run.run());
             report.runs().add(check.runs());
         }
         report.waits().addAll(check.waits());
-report.notes().addAll(doubtful.lines());
+        report.notes().addAll(doubtful.lines());
         if (open > most) {
             report.notes()
                     .add(rule + ": " + most + " of " + ChangeReport.count(open, "run")

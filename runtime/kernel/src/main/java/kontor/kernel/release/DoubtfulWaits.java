@@ -1,17 +1,17 @@
 package kontor.kernel.release;
 
-import kontor.kernel.text.TimeText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.RunRecord;
-import org.jetbrains.annotations.ApiStatus;
-import java.util.Objects;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
+import kontor.kernel.text.TimeText;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /** Lists the runs that may wait for a message which an earlier version of Kontor has deleted. */
 @ApiStatus.Internal
@@ -27,7 +27,9 @@ public final class DoubtfulWaits {
         long count;
     }
 
-    public DoubtfulWaits(LostMessages lost) { this.lost = lost; }
+    public DoubtfulWaits(LostMessages lost) {
+        this.lost = lost;
+    }
 
     /** Lists a run if it may be affected. */
     public void add(RunRecord run) {
@@ -36,16 +38,22 @@ public final class DoubtfulWaits {
             var runs = byRule.computeIfAbsent(run.rule(), _ -> new Runs());
             runs.types.addAll(types);
             runs.count++;
-            if (runs.count <= MAX_NAMED) { runs.named.add(run.id()); }
+            if (runs.count <= MAX_NAMED) {
+                runs.named.add(run.id());
+            }
         }
     }
 
     /** Returns a warning for each rule. */
     public List<String> lines() {
         var lines = new ArrayList<String>();
-        byRule.forEach((rule, runs) -> lines.add(Code.AWAITED_MAY_BE_DELETED + " " + rule + ": " + ChangeReport.count(runs.count, "run") + " may wait for " + String.join(" or ", runs.types)
-            + " and began before " + TimeText.of(Objects.requireNonNull(lost.pruned().unrecorded())) + ", up to which an earlier version's retention may have deleted such messages: "
-            + String.join(", ", runs.named) + (runs.count > MAX_NAMED ? " and more" : "") + ". Send a missed message again, or cancel its run; see docs/upgrading.md"));
+        byRule.forEach((rule, runs) -> lines.add(Code.AWAITED_MAY_BE_DELETED + " " + rule + ": "
+                + ChangeReport.count(runs.count, "run") + " may wait for " + String.join(" or ", runs.types)
+                + " and began before "
+                + TimeText.of(Objects.requireNonNull(lost.pruned().unrecorded()))
+                + ", up to which an earlier version's retention may have deleted such messages: "
+                + String.join(", ", runs.named) + (runs.count > MAX_NAMED ? " and more" : "")
+                + ". Send a missed message again, or cancel its run; see docs/upgrading.md"));
         return lines;
     }
 }

@@ -1,12 +1,12 @@
 package kontor.kernel.release;
 
-import kontor.kernel.port.Pruned;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.run.OpenRun;
@@ -30,9 +30,11 @@ public interface Inventory {
 
     Manifest manifest(String release);
 
-/** Returns how far retention has deleted messages. */
-@ApiStatus.Internal
-default Pruned pruned() { return Pruned.NONE; }
+    /** Returns how far retention has deleted messages. */
+    @ApiStatus.Internal
+    default Pruned pruned() {
+        return Pruned.NONE;
+    }
 
     /** Returns the number of open runs by rule. */
     Map<String, Long> openRuns();

@@ -1,16 +1,16 @@
 package kontor.kernel.release;
 
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.Entities;
@@ -64,8 +64,12 @@ public record StoredPast(Store store, Model model, InstantSource clock, int shar
                 .orElse(time);
         var now = newest.isAfter(time) ? newest : time;
         // Messages that are held for a wait are older than the complete part of the log.
-var complete = await(store.pruned()).latest().values().stream().map(deleted -> deleted.plusNanos(1)).reduce(keptSince((isLive ? now : newest).minus(retention)), BinaryOperator.maxBy(Comparator.naturalOrder()));
-return new Overview(now, complete, shards, await(store.schedules()));
+        var complete = await(store.pruned()).latest().values().stream()
+                .map(deleted -> deleted.plusNanos(1))
+                .reduce(
+                        keptSince((isLive ? now : newest).minus(retention)),
+                        BinaryOperator.maxBy(Comparator.naturalOrder()));
+        return new Overview(now, complete, shards, await(store.schedules()));
     }
 
     // Retention deletes late, and may have been longer. An old message that it would not spare shows how far it has

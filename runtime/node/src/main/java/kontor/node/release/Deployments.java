@@ -125,7 +125,12 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
 
     private Rollout.Result deployFirst(Candidate first, Runnable admit) {
         try {
-            return new Rollout(config, store, releases, new StoreInventory(store, releases, false).retaining(config.retention()), resources)
+            return new Rollout(
+                            config,
+                            store,
+                            releases,
+                            new StoreInventory(store, releases, false).retaining(config.retention()),
+                            resources)
                     .deploy(first, admit, () -> {});
         } catch (RuntimeException e) {
             close();

@@ -1,12 +1,9 @@
 package kontor.node.release;
 
-import kontor.pekko.PekkoNode;
-import kontor.kernel.port.Pruned;
-import org.jetbrains.annotations.ApiStatus;
-import java.time.Duration;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
@@ -22,9 +20,11 @@ import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
+import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of a store that this process has open. */
@@ -38,7 +38,7 @@ public final class StoreInventory implements Inventory {
     private final ReleaseStore releases;
     private final boolean live;
     private final Map<Configured, Set<String>> configured;
-private @Nullable Duration retention;
+    private @Nullable Duration retention;
 
     /** Creates the inventory of a store on which this process runs no node. */
     public StoreInventory(JournalStore store) {
@@ -58,16 +58,21 @@ private @Nullable Duration retention;
     }
 
     /** Sets the period by which a store that only earlier versions have used is taken to be pruned. */
-@ApiStatus.Internal
-public StoreInventory retaining(Duration period) { retention = period; return this; }
+    @ApiStatus.Internal
+    public StoreInventory retaining(Duration period) {
+        retention = period;
+        return this;
+    }
 
-@Override
-public Pruned pruned() {
-var pruned = await(store.pruned());
-return retention == null ? pruned : pruned.orUnrecorded(PekkoNode.CLOCK.instant().minus(retention));
-}
+    @Override
+    public Pruned pruned() {
+        var pruned = await(store.pruned());
+        return retention == null
+                ? pruned
+                : pruned.orUnrecorded(PekkoNode.CLOCK.instant().minus(retention));
+    }
 
-@Override
+    @Override
     public boolean isLive() {
         return live;
     }

@@ -106,6 +106,11 @@ public final class Dice implements Chance {
     }
 
     @Override
+    public Duration searchTime() {
+        return delay();
+    }
+
+    @Override
     public @Nullable KontorException refusal() {
         var codes = List.of(Code.STORE_OVERLOADED, Code.DISK_FULL, Code.CASSANDRA_UNREACHABLE);
         return happens(refused) ? new KontorException(codes.get(random.nextInt(codes.size())), "by chance") : null;

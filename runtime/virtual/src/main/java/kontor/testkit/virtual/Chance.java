@@ -46,9 +46,11 @@ public interface Chance {
     }
 
     /** How long the search for the earlier messages of a wait takes. */
-default Duration searchTime() { return Duration.ZERO; }
+    default Duration searchTime() {
+        return Duration.ZERO;
+    }
 
-/** Returns the refusal of the next write, or null if the store accepts it. */
+    /** Returns the refusal of the next write, or null if the store accepts it. */
     default @Nullable KontorException refusal() {
         return null;
     }

@@ -1,7 +1,7 @@
 package kontor.testkit.virtual;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.message.Message;

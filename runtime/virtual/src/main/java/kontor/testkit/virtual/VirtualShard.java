@@ -1,7 +1,5 @@
 package kontor.testkit.virtual;
 
-import kontor.kernel.shard.WaitSearches;
-import kontor.kernel.port.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -23,6 +21,7 @@ import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
@@ -33,6 +32,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.WaitSearches;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
-private WaitSearches searches = new WaitSearches(List.of());
+    private WaitSearches searches = new WaitSearches(List.of());
     private final VirtualRuns runs;
     private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
@@ -240,7 +240,7 @@ private WaitSearches searches = new WaitSearches(List.of());
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
         incarnation.reserved().recover(snapshot);
-searches = new WaitSearches(snapshot.waiting());
+        searches = new WaitSearches(snapshot.waiting());
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
         machine.nameRuns(context.outside::named);
@@ -319,7 +319,9 @@ searches = new WaitSearches(snapshot.waiting());
             if (command instanceof ShardCommand.Acknowledged) {
                 nudgeLater();
             }
-            if (!searches.holds(command, now)) { driver().handle(command, now); }
+            if (!searches.holds(command, now)) {
+                driver().handle(command, now);
+            }
         }
         proceed();
         if (driver().machine().needsNudge()) {
@@ -427,17 +429,21 @@ searches = new WaitSearches(snapshot.waiting());
     }
 
     private void search(Store.Waiting wait) {
-searches.begun(wait);
-var search = alive(() -> task(() -> {
-// Ahead of the commands that have arrived meanwhile, as in an actor.
-searches.ended(wait, node.waits().search(wait)).reversed().forEach(inbound::addFirst);
-step();
-}));
-var time = context.chance.searchTime();
-if (time.isZero()) { search.run(); } else { context.timers.at(context.now().plus(time), search); }
-}
+        searches.begun(wait);
+        var search = alive(() -> task(() -> {
+            // Ahead of the commands that have arrived meanwhile, as in an actor.
+            searches.ended(wait, node.waits().search(wait)).reversed().forEach(inbound::addFirst);
+            step();
+        }));
+        var time = context.chance.searchTime();
+        if (time.isZero()) {
+            search.run();
+        } else {
+            context.timers.at(context.now().plus(time), search);
+        }
+    }
 
-private void decided(EntityVersion entity, EntityInput decision) {
+    private void decided(EntityVersion entity, EntityInput decision) {
         var noun = context.model.noun(entity.noun());
         if (noun != null) {
             context.delayed(alive(() -> task(() -> deliver(noun, entity.id(), decision))));

@@ -1,9 +1,7 @@
 package kontor.node.cli.client;
 
-import kontor.kernel.run.Retention;
-import kontor.kernel.port.Pruned;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +9,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import kontor.kernel.message.Wire;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Retention;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of a running node's store, read over HTTP. No code goes to the node. */
@@ -29,7 +29,8 @@ public final class NodeInventory implements Inventory {
             Catalog catalog,
             List<String> nouns,
             Map<String, Long> openRuns,
-            @Nullable Map<Configured, Set<String>> configured, @Nullable Pruned pruned) {}
+            @Nullable Map<Configured, Set<String>> configured,
+            @Nullable Pruned pruned) {}
 
     public NodeInventory(NodeClient client) {
         this.client = client;
@@ -47,10 +48,13 @@ public final class NodeInventory implements Inventory {
     }
 
     // An older node does not say how long it retains messages.
-@Override
-public Pruned pruned() { return Objects.requireNonNullElse(overview.pruned(), Pruned.NONE).orUnrecorded(Instant.now().minus(Retention.DEFAULT)); }
+    @Override
+    public Pruned pruned() {
+        return Objects.requireNonNullElse(overview.pruned(), Pruned.NONE)
+                .orUnrecorded(Instant.now().minus(Retention.DEFAULT));
+    }
 
-@Override
+    @Override
     public Catalog catalog() {
         return overview.catalog();
     }

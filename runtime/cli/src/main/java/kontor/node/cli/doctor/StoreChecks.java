@@ -59,7 +59,7 @@ final class StoreChecks {
             checks.addAll(keysAndRules(store));
             checks.add(ReservationCheck.of(store.inner(), model));
             checks.add(RetentionCheck.of(store.inner(), model, config.retention()));
-checks.addAll(pause(store));
+            checks.addAll(pause(store));
             checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             checks.addAll(databases(store));
             clock(store).ifPresent(checks::add);

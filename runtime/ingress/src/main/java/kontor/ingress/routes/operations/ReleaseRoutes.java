@@ -84,7 +84,9 @@ public final class ReleaseRoutes {
                 inventory.nouns(),
                 "openRuns",
                 inventory.openRuns(),
-                "pruned", inventory.pruned(), "configured",
+                "pruned",
+                inventory.pruned(),
+                "configured",
                 inventory.configured()));
     }
 

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
@@ -179,6 +180,29 @@ final class TombstonesTest {
                 .as("one read on each side of what was pruned")
                 .isEqualTo(2);
         assertThat(Position.time(await(store.lastPosition()))).isEqualTo(at(0).toEpochMilli());
+    }
+
+    @Test
+    void heldMessagesAreReadOnceAndGoWhenTheirHoldEnds() {
+        write(0, 450, i -> accepted(id(i), 100L + i, RunState.COMPLETED));
+        var plan = new PrunePlan() {
+            @Override
+            public Instant before() {
+                return at(100_000);
+            }
+
+            @Override
+            public Map<String, Instant> held() {
+                return Map.of(TYPE, at(105));
+            }
+        };
+        assertThat(await(store.prune(plan))).isEqualTo(5);
+        // The second pass finds the deleted ones gone.
+        assertThat(await(store.prune(plan))).isZero();
+        long before = reads("k_feed");
+        assertThat(await(store.prune(plan))).isZero();
+        assertThat(reads("k_feed")).isEqualTo(before);
+        assertThat(await(store.prune(at(100_000)))).isEqualTo(445);
     }
 
     private long reads(String table) {
