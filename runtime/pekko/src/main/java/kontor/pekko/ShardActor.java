@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.port.Futures;
@@ -207,9 +208,12 @@ final class ShardActor {
 
     private void handle(ShardCommand command) {
         var now = now();
-        if (searches.holds(command, now)) {
-            return;
+        if (!searches.holds(command, now)) {
+            handle(command, now);
         }
+    }
+
+    private void handle(ShardCommand command, Instant now) {
         if (driver.deploy(node.model(), now)) {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
@@ -362,8 +366,12 @@ final class ShardActor {
                 node,
                 new AwaitedTypes.Search(
                         wait,
-                        found -> self.tell(
-                                new Task(() -> searches.ended(wait, found).forEach(this::handle)))));
+                        found -> afterSearch(() -> searches.ended(wait, found)),
+                        () -> afterSearch(() -> searches.failed(wait))));
+    }
+
+    private void afterSearch(Supplier<List<ShardCommand>> released) {
+        self.tell(new Task(() -> released.get().forEach(command -> handle(command, now()))));
     }
 
     private void tellEntity(EntityVersion entity, EntityInput decision) {

@@ -83,6 +83,19 @@ public final class WaitSearches {
                 && !run.wakeAt().isAfter(now);
     }
 
+    /** Returns the matches that were held for a search which has failed: it may fail for ever. The timeout waits for its retry. */
+    public List<ShardCommand> failed(Waiting wait) {
+        var held = byRun.getOrDefault(wait.run(), new Search());
+        var commands = Stream.concat(held.firstByStep.values().stream(), held.reads.stream())
+                .toList();
+        if (held.firstByStep.isEmpty()) {
+            return List.of();
+        }
+        held.firstByStep.clear();
+        held.reads.clear();
+        return commands;
+    }
+
     /** Takes the result of a search, and returns the commands that the shard must handle next, in order. */
     public List<ShardCommand> ended(Waiting wait, Optional<Message> found) {
         var search = byRun.computeIfAbsent(wait.run(), _ -> new Search());
