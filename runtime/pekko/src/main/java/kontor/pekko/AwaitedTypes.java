@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The message types that runs of this node wait for, and the work of the {@link MessageMatcher} that has not begun. At most one
@@ -19,7 +22,7 @@ final class AwaitedTypes {
     final Batches<String, Message> messages = new Batches<>(ArrayList::new);
 
     /** The waits for which no earlier messages have been searched. */
-    final Batches<Reach, Waiting> waits = new Batches<>(LinkedHashSet::new);
+    final Batches<Reach, Search> waits = new Batches<>(LinkedHashSet::new);
 
     /** The types whose waits are all to be searched again. */
     final Batches<String, String> again = new Batches<>(LinkedHashSet::new);
@@ -37,6 +40,12 @@ final class AwaitedTypes {
             return new Reach(wait.type(), Long.toString(seconds).length());
         }
     }
+
+    /** A wait, and its shard's receivers of the result and of each failure. A repeated search has none, and only reports a match. */
+    record Search(
+            Waiting waiting,
+            @Nullable Consumer<Optional<Message>> result,
+            @Nullable Runnable failed) {}
 
     void add(String type) {
         types.add(type);

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.rate.Buckets;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
@@ -21,6 +23,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
+import kontor.kernel.shard.WaitSearches;
 import kontor.pekko.LocalShards.LocalShard;
 import kontor.sdk.KontorException;
 import org.apache.pekko.actor.Cancellable;
@@ -55,6 +58,7 @@ final class ShardActor {
     private final LocalEntities entities;
     private final RunExecutor runs;
     private final ShardDriver driver;
+    private final WaitSearches searches;
     private final RecoveredCommits recovered;
     private final ActorRef<Object> scheduler;
     private final Map<Object, Cancellable> waitTimers = new IdentityHashMap<>();
@@ -105,6 +109,7 @@ final class ShardActor {
         this.runs = new RunExecutor(node, localShard);
         this.scheduler = Adapter.toTyped(
                 Adapter.actorOf(context, Scheduler.props(shard, node, horizon, this::enqueue), "scheduler"));
+        this.searches = new WaitSearches(snapshot.waiting());
         this.recovered = new RecoveredCommits(snapshot);
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
         driver.flush();
@@ -203,6 +208,12 @@ final class ShardActor {
 
     private void handle(ShardCommand command) {
         var now = now();
+        if (!searches.holds(command, now)) {
+            handle(command, now);
+        }
+    }
+
+    private void handle(ShardCommand command, Instant now) {
         if (driver.deploy(node.model(), now)) {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
@@ -339,7 +350,7 @@ final class ShardActor {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> read(page);
             case Effect.FindTick find -> query(find, queries().tick(find));
-            case Effect.Search(var wait) -> MessageMatcher.search(node, wait);
+            case Effect.Search(var wait) -> search(wait);
             case Effect.Announce(var message) -> {
                 node.status().accepted(message.type());
                 RunTraces.accepted(message, node);
@@ -347,6 +358,20 @@ final class ShardActor {
                 MessageMatcher.announce(node, message);
             }
         }
+    }
+
+    private void search(Waiting wait) {
+        searches.begun(wait);
+        MessageMatcher.search(
+                node,
+                new AwaitedTypes.Search(
+                        wait,
+                        found -> afterSearch(() -> searches.ended(wait, found)),
+                        () -> afterSearch(() -> searches.failed(wait))));
+    }
+
+    private void afterSearch(Supplier<List<ShardCommand>> released) {
+        self.tell(new Task(() -> released.get().forEach(command -> handle(command, now()))));
     }
 
     private void tellEntity(EntityVersion entity, EntityInput decision) {

@@ -30,6 +30,7 @@ import kontor.kernel.policy.Grants;
 import kontor.kernel.port.Store;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.RowFill;
+import kontor.kernel.run.Retention;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
 import kontor.testkit.memory.MemoryStore;
@@ -40,7 +41,7 @@ import kontor.testkit.virtual.VirtualNode;
 /** One execution of a story, on its own virtual node. */
 final class Playthrough {
     private final Model model;
-    private final Store store;
+    private final MemoryStore store;
     private final OutsideWorld outside;
     private final Transcript transcript = new Transcript();
     private final VirtualNode node;
@@ -55,6 +56,7 @@ final class Playthrough {
         this.store = new MemoryStore(model, VirtualNode.Shape.STANDARD.shards());
         this.outside = outside;
         this.node = new VirtualNode(VirtualNode.Shape.STANDARD, model, store, outside, chance, transcript, start);
+        node.retain(Retention.DEFAULT);
         outside.time(node::now);
     }
 
@@ -62,7 +64,7 @@ final class Playthrough {
         return model;
     }
 
-    Store store() {
+    MemoryStore store() {
         return store;
     }
 

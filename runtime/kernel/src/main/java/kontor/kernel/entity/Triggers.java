@@ -20,6 +20,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.where.Matching;
 import kontor.sdk.words.Trigger;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The messages that a write of an entity causes: {@code created}, {@code updated}, {@code deleted}, and triggers. */
@@ -82,11 +83,18 @@ public final class Triggers {
 
     /** Whether messages of a verb are stored in the message log. */
     public static boolean isStored(Model model, VerbModel verb) {
+        return model.isHeard(verb.name()) || model.isAwaited(verb.name()) || !isOnDemand(model, verb);
+    }
+
+    /** Whether messages of a verb are stored only while some code listens or waits. */
+    @ApiStatus.Internal
+    public static boolean isOnDemand(Model model, VerbModel verb) {
         var noun = model.noun(verb.shape().type());
-        return verb.external()
-                || model.isHeard(verb.name())
-                || model.isAwaited(verb.name())
-                || (noun != null && !noun.fact() && !verb.name().endsWith(".updated"));
+        return !verb.external()
+                && (noun == null
+                        || noun.fact()
+                        || verb.name().endsWith(".updated")
+                        || verb.name().endsWith(".written"));
     }
 
     private static boolean sameText(NounModel noun, EntityState before, EntityState after) {

@@ -17,6 +17,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Timeline;
 import kontor.kernel.policy.Policies;
 import kontor.kernel.provision.Need;
 import kontor.kernel.run.EmbedRule;
@@ -51,9 +52,19 @@ public final class BusinessCode {
             RuleAnalysis rules,
             List<Need> needs,
             Set<String> awaited,
+            Map<String, Set<String>> waits,
             Set<String> withoutUndo) {
         Model addTo(Model built) {
-            return built.in(new Deployment("", 0, Lineage.NONE, Map.of(), awaited))
+
+            return built.in(new Deployment(
+                            "",
+                            0,
+                            Lineage.NONE,
+                            Map.of(),
+                            awaited,
+                            Timeline.NONE,
+                            Map.of(Deployment.OWN, waits),
+                            Map.of()))
                     .withoutUndoIn(withoutUndo)
                     .with(rules);
         }
@@ -98,6 +109,8 @@ public final class BusinessCode {
         var index = index(businesses, classes);
         var built = ModelBuilder.buildNaming(
                 indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.reads(one, index));
+
+        var awaited = WaitScan.awaited(own, wires);
         this.analysis = new Analysis(
                 indexes,
                 businesses,
@@ -105,7 +118,8 @@ public final class BusinessCode {
                 resources,
                 new DataScan(built, facts, wires, index, own, resources),
                 needs,
-                WaitScan.awaited(own, wires),
+                awaited,
+                new RuleWaits(own, awaited, wires).of(built.rules(), facts),
                 facts.undos().rulesWithoutUndo(own));
         this.model = analysis.addTo(built);
         this.policies = new Policies(model);

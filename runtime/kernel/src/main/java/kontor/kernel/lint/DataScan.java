@@ -109,14 +109,10 @@ final class DataScan implements RuleAnalysis {
                 flow.whole,
                 flow.mailed,
                 new HashSet<>(),
-                new HashSet<>(),
-                new TreeSet<>());
+                new HashSet<>());
         for (var method : methods) {
             flow.read(method);
             uses.of(method).forEach(use -> add(use, found));
-            new WaitScan(wires)
-                    .read(method.model())
-                    .forEach(wait -> found.awaited().add(wait.type()));
         }
         if (Objects.requireNonNull(model.rule(name)).answers()) {
             flow.answers(methods.getFirst());

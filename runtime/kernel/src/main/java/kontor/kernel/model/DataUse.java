@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param mailed the records that it gives to templates
  * @param templateWords the words of these templates
  * @param stored the records of the nouns whose rows it may read or write
- * @param awaited the types of messages that it waits for
  */
 @ApiStatus.Internal
 public record DataUse(
@@ -27,11 +26,10 @@ public record DataUse(
         Set<String> whole,
         Set<String> mailed,
         Set<String> templateWords,
-        Set<String> stored,
-        Set<String> awaited) {
+        Set<String> stored) {
     /** That of a built-in rule, and of a model that was built without class files. */
     public static final DataUse NONE =
-            new DataUse(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
+            new DataUse(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     /** A component at a dotted path, which passes through lists and maps. One that is not read is only written or compared in the store. */
     public record Component(String path, Shape.Struct owner, FieldShape field, boolean isRead) {}

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Lineage;
@@ -21,6 +22,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.Timeline;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -169,6 +171,8 @@ public record Catalog(
     public Deployment deploymentOf(String id, Function<String, Manifest> manifests) {
         var kept = new LinkedHashMap<String, Map<String, RuleModel>>();
         var awaited = new TreeSet<String>();
+        var payloads = new HashMap<String, Map<String, Map<String, String>>>();
+        var waits = new HashMap<String, Map<String, Set<String>>>();
         for (var release : releases) {
             if (!release.id().equals(id) && !release.jars().isEmpty()) {
                 var manifest = manifests.apply(release.id());
@@ -176,8 +180,22 @@ public record Catalog(
                 manifest.rules().forEach((name, rule) -> rules.put(name, rule.withoutCode(name)));
                 kept.put(release.id(), rules);
                 awaited.addAll(manifest.awaited());
+                var words = new HashMap<>(manifest.nouns());
+                words.putAll(manifest.verbs());
+                payloads.put(release.id(), words);
+                waits.put(
+                        release.id(),
+                        rules.keySet().stream().collect(Collectors.toMap(name -> name, manifest::awaitedBy)));
             }
         }
-        return new Deployment(id, deployments, newest().map(Release::lineage).orElse(Lineage.NONE), kept, awaited);
+        return new Deployment(
+                id,
+                deployments,
+                newest().map(Release::lineage).orElse(Lineage.NONE),
+                kept,
+                awaited,
+                Timeline.NONE,
+                waits,
+                payloads);
     }
 }

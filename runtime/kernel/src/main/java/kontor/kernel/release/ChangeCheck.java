@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
+import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Resumption;
 import org.jetbrains.annotations.ApiStatus;
@@ -23,6 +24,7 @@ public final class ChangeCheck {
     private final Consumer<String> progress;
     private final DataCheck data;
     private final MessagesCheck messages;
+    private final LostMessages lost;
     private final ChangeReport report;
 
     /** Is thrown in place of a replay's result if the replay would make a call outside a step. */
@@ -61,6 +63,7 @@ public final class ChangeCheck {
         this.store = store;
         this.progress = progress;
         this.model = code.model().in(store.catalog().deploymentOf(release, store::manifest));
+        this.lost = new LostMessages(model, store.pruned());
         this.data = new DataCheck(model, store, progress);
         this.messages = new MessagesCheck(model);
         this.report = new ChangeReport(
@@ -91,14 +94,17 @@ public final class ChangeCheck {
 
     private void replay(String rule, long open, long most, BiFunction<Model, OpenRun, Optional<String>> replay) {
         var check = new RunsCheck(model, store, rule);
+        var doubtful = new DoubtfulWaits(lost);
         store.runs(rule).limit(most).forEach(run -> {
             messages.countIfQueued(run);
+            doubtful.add(run.run());
             try {
                 check.count(
                         run,
                         Resumption.follows(run.run(), model)
                                 ? Optional.empty()
-                                : replay.apply(model, store.isLive() ? run.atRest() : run));
+                                : lost.obstacle(run)
+                                        .or(() -> replay.apply(model, store.isLive() ? run.atRest() : run)));
             } catch (NotTried e) {
                 check.countUntried(run, String.valueOf(e.getMessage()));
             }
@@ -108,6 +114,7 @@ public final class ChangeCheck {
             report.runs().add(check.runs());
         }
         report.waits().addAll(check.waits());
+        report.notes().addAll(doubtful.lines());
         if (open > most) {
             report.notes()
                     .add(rule + ": " + most + " of " + ChangeReport.count(open, "run")

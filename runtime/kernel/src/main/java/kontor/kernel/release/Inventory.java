@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.run.OpenRun;
@@ -33,6 +34,12 @@ public interface Inventory {
     }
 
     Manifest manifest(String release);
+
+    /** Returns how far retention has deleted messages. */
+    @ApiStatus.Internal
+    default Pruned pruned() {
+        return Pruned.NONE;
+    }
 
     /** Returns the number of open runs by rule. */
     Map<String, Long> openRuns();

@@ -60,7 +60,9 @@ public final class Resumption implements Trial {
         if (rule != null && follows(ticket.run(), host.model())) {
             KernelRun.execute(ticket, rule, host);
         } else {
-            tryNewest(ticket, host, new Resumption(ticket, host));
+            var resumption = new Resumption(ticket, host);
+            LostMessages.obstacle(ticket, host).ifPresent(resumption::differs);
+            tryNewest(ticket, host, resumption);
         }
     }
 
@@ -94,6 +96,7 @@ public final class Resumption implements Trial {
         else if (mayHaveUnrecordedEffect(ticket) && (model.keptRuleOf(run) != null || !hasSameSteps(run, model))) {
             trial.differs("it was at work, and a step that is not recorded may have taken effect");
         } else {
+            EarlierMessages.obstacle(ticket, model).ifPresent(trial::differs);
             KernelRun.execute(ticket, rule, model, host, trial);
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.sdk.Unless;
@@ -20,9 +21,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param count how many the step has, at most 8
  */
 public record WaitKey(int step, int which, int count) {
-    /** The message that answers a task. */
-    @ApiStatus.Internal
-    public static final String DECISION = "Task.completed";
 
     /** The member of a wait's outcome that names the caller who answered a task. */
     @ApiStatus.Internal
@@ -65,7 +63,7 @@ public record WaitKey(int step, int which, int count) {
             found.put("depth", message.depth());
         }
         // A task expires in the name of the caller who started its run.
-        if (message.type().equals(DECISION)
+        if (message.type().equals(Names.TASK_COMPLETED)
                 && message.cause() != null
                 && message.cause().by() != null
                 && !message.data().path("outcome").asText().equals(Task.EXPIRED)) {

@@ -3,6 +3,7 @@ package kontor.node.release;
 import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
@@ -20,9 +22,11 @@ import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
+import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of a store that this process has open. */
@@ -36,6 +40,7 @@ public final class StoreInventory implements Inventory {
     private final ReleaseStore releases;
     private final boolean live;
     private final Map<Configured, Set<String>> configured;
+    private @Nullable Duration retention;
 
     /** Creates the inventory of a store on which this process runs no node. */
     public StoreInventory(JournalStore store) {
@@ -52,6 +57,21 @@ public final class StoreInventory implements Inventory {
         this.store = store;
         this.releases = releases;
         this.live = hasNode || store.shared();
+    }
+
+    /** Sets the period by which a store that only earlier versions have used is taken to be pruned. */
+    @ApiStatus.Internal
+    public StoreInventory retaining(Duration period) {
+        retention = period;
+        return this;
+    }
+
+    @Override
+    public Pruned pruned() {
+        var pruned = await(store.pruned());
+        return retention == null
+                ? pruned
+                : pruned.orUnrecorded(PekkoNode.CLOCK.instant().minus(retention));
     }
 
     @Override

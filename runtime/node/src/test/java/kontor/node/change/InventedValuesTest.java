@@ -71,6 +71,7 @@ final class InventedValuesTest {
             ownPayload: stay(); [[loan.cents();|]]
             forcedZero: nap(); [[|loan.points();]]
             forcedNull: nap(); [[|loan.town();]]
+            earlyUpdate: nap(); [[|next($.Loan.updated, about("l"), days(1));]]
             earlyEvent: nap(); next($.Loan.paid, about("l"), days(1)).orElseThrow()[[|.tip()]];
             """;
 
@@ -165,10 +166,11 @@ final class InventedValuesTest {
         assertThat(bank.note("forcedNull")).isEqualTo("new");
     }
 
-    @Test
-    void aRunStaysIfAnEventThatItWillWaitForMayHaveArrivedWithoutAComponent() {
-        assertThat(predicted.get("earlyEvent").reason()).contains("Loan.paid", "tip");
-        bank.end("earlyEvent");
-        assertThat(bank.note("earlyEvent")).isEqualTo("old");
+    @ParameterizedTest
+    @CsvSource({"earlyEvent, reads its 'tip'", "earlyUpdate, was not stored"})
+    void aRunStaysIfAMessageThatItWillWaitForMayBeIncompleteOrMissing(String rule, String reason) {
+        assertThat(predicted.get(rule).reason()).contains(reason);
+        bank.end(rule);
+        assertThat(bank.note(rule)).isEqualTo("old");
     }
 }

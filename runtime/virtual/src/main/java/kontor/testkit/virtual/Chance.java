@@ -45,6 +45,11 @@ public interface Chance {
         return null;
     }
 
+    /** How long the search for the earlier messages of a wait takes. */
+    default Duration searchTime() {
+        return Duration.ZERO;
+    }
+
     /** Returns the refusal of the next write, or null if the store accepts it. */
     default @Nullable KontorException refusal() {
         return null;

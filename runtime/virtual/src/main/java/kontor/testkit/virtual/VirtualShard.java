@@ -21,6 +21,7 @@ import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.EntityVersion;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
@@ -31,6 +32,7 @@ import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.WaitSearches;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
     private final ShardQueries queries;
+    private WaitSearches searches = new WaitSearches(List.of());
     private final VirtualRuns runs;
     private final List<Runnable> whenUp = new ArrayList<>();
     private @Nullable ShardDriver driver;
@@ -237,6 +240,7 @@ final class VirtualShard implements ShardDriver.Host {
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
         incarnation.reserved().recover(snapshot);
+        searches = new WaitSearches(snapshot.waiting());
         var machine = new ShardMachine(
                 settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
         machine.nameRuns(context.outside::named);
@@ -315,7 +319,9 @@ final class VirtualShard implements ShardDriver.Host {
             if (command instanceof ShardCommand.Acknowledged) {
                 nudgeLater();
             }
-            driver().handle(command, now);
+            if (!searches.holds(command, now)) {
+                driver().handle(command, now);
+            }
         }
         proceed();
         if (driver().machine().needsNudge()) {
@@ -417,8 +423,23 @@ final class VirtualShard implements ShardDriver.Host {
             case Effect.LoadNow(var run) -> load(run);
             case Effect.ReadPage page -> query(() -> queries.page(page));
             case Effect.FindTick find -> query(() -> queries.tick(find));
-            case Effect.Search(var waiting) -> task(() -> node.waits().search(waiting));
+            case Effect.Search(var waiting) -> search(waiting);
             case Effect.Announce(var message) -> task(() -> node.waits().announce(message));
+        }
+    }
+
+    private void search(Store.Waiting wait) {
+        searches.begun(wait);
+        var search = alive(() -> task(() -> {
+            // Ahead of the commands that have arrived meanwhile, as in an actor.
+            searches.ended(wait, node.waits().search(wait)).reversed().forEach(inbound::addFirst);
+            step();
+        }));
+        var time = context.chance.searchTime();
+        if (time.isZero()) {
+            search.run();
+        } else {
+            context.timers.at(context.now().plus(time), search);
         }
     }
 

@@ -1,6 +1,7 @@
 package kontor.node.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +12,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.port.Pruned;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.provision.Configured;
 import kontor.kernel.release.Catalog;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.release.Manifest;
 import kontor.kernel.run.OpenRun;
+import kontor.kernel.run.Retention;
 import org.jspecify.annotations.Nullable;
 
 /** The contents of a running node's store, read over HTTP. No code goes to the node. */
@@ -29,7 +32,8 @@ public final class NodeInventory implements Inventory {
             Catalog catalog,
             List<String> nouns,
             Map<String, Long> openRuns,
-            @Nullable Map<Configured, Set<String>> configured) {}
+            @Nullable Map<Configured, Set<String>> configured,
+            @Nullable Pruned pruned) {}
 
     public NodeInventory(NodeClient client) {
         this.client = client;
@@ -44,6 +48,13 @@ public final class NodeInventory implements Inventory {
     @Override
     public Map<Configured, Set<String>> configured() {
         return Objects.requireNonNullElse(overview.configured(), Map.of());
+    }
+
+    // An older node does not say how long it retains messages.
+    @Override
+    public Pruned pruned() {
+        return Objects.requireNonNullElse(overview.pruned(), Pruned.NONE)
+                .orUnrecorded(Instant.now().minus(Retention.DEFAULT));
     }
 
     @Override

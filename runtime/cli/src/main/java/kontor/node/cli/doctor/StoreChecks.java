@@ -58,6 +58,7 @@ final class StoreChecks {
             checks.add(integrity(store));
             checks.addAll(keysAndRules(store));
             checks.add(ReservationCheck.of(store.inner(), model));
+            checks.add(RetentionCheck.of(store.inner(), model, config.retention()));
             checks.addAll(pause(store));
             checks.addAll(new Declarations(config, store.inner(), _ -> {}).examine());
             checks.addAll(databases(store));

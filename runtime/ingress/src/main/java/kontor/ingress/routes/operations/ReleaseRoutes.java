@@ -84,6 +84,8 @@ public final class ReleaseRoutes {
                 inventory.nouns(),
                 "openRuns",
                 inventory.openRuns(),
+                "pruned",
+                inventory.pruned(),
                 "configured",
                 inventory.configured()));
     }

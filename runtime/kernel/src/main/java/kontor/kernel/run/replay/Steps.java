@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import kontor.kernel.Names;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.file.FileStore;
 import kontor.kernel.guard.StackTraces;
@@ -340,7 +341,7 @@ public final class Steps {
     /** A wait for messages; the suspension is made from the step's index. */
     public JsonNode next(String type, JsonNode request, IntFunction<Suspension> suspension) {
         var found = suspend(StepKind.NEXT, type, request, suspension);
-        if (type.equals(WaitKey.DECISION)) {
+        if (type.equals(Names.TASK_COMPLETED)) {
             decidedBy = found.path(WaitKey.DECIDED_BY).textValue();
         }
         return found;
