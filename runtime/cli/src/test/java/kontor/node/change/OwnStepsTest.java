@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import kontor.node.access.Caller;
 import kontor.node.change.Crm.Answer;
-import kontor.sdk.words.Condition.Operator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
