@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** Picks by chance. */
-final class Draw {
+public final class Draw {
     private Draw() {}
 
     @SafeVarargs
-    static <T> T oneOf(RandomGenerator random, T... choices) {
+    public static <T> T oneOf(RandomGenerator random, T... choices) {
         return choices[random.nextInt(choices.length)];
     }
 
-    static <T> T among(RandomGenerator random, List<T> choices) {
+    public static <T> T among(RandomGenerator random, List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -24,10 +24,10 @@ import kontor.kernel.where.Filter;
 import org.jspecify.annotations.Nullable;
 
 /** Reads whole tables of a store. */
-final class Records {
+public final class Records {
     private Records() {}
 
-    static List<RunRecord> runs(Store store) {
+    public static List<RunRecord> runs(Store store) {
         return all(cursor -> store.runs(null, null, Store.MOST_READ, cursor));
     }
 

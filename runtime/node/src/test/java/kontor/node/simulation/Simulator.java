@@ -1,18 +1,13 @@
 package kontor.node.simulation;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.node.simulation.Promise.Broken;
 
 /** Plays seeds, each in a folder of its own. */
 final class Simulator {
-    /** A history waits for each of its many writes, and no fault of the disk is simulated: memory serves better where it is mounted. */
-    private static final Path MEMORY = Path.of("/dev/shm");
-
     private final Club club;
 
     /** The business and history of a seed, and the promises that it has broken. */
@@ -34,13 +29,9 @@ final class Simulator {
     }
 
     Report play(long seed) throws IOException {
-        var folder = Files.isWritable(MEMORY)
-                ? Files.createTempDirectory(MEMORY, "kontor")
-                : Files.createTempDirectory("kontor");
-        try (var history = new History(club, seed, folder)) {
+        try (var folder = ScratchFolder.create();
+                var history = new History(club, seed, folder.path())) {
             return play(seed, history);
-        } finally {
-            delete(folder);
         }
     }
 
@@ -50,14 +41,6 @@ final class Simulator {
             return new Report(seed, history.text(), Verdict.on(history));
         } catch (RuntimeException e) {
             throw new AssertionError(new Report(seed, history.text(), List.of()).toString(), e);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

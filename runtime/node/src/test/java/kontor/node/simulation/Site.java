@@ -4,8 +4,6 @@ import static kontor.kernel.port.Futures.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import kontor.connectors.webhook.SenderSettings;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Timeline;
-import kontor.kernel.port.Store;
 import kontor.kernel.run.OwnCode;
 import kontor.kernel.webhook.Outgoing;
 import kontor.node.config.WebhookSettings;
@@ -65,7 +62,7 @@ final class Site implements AutoCloseable {
         this.data = folder.resolve("data");
         this.store = open();
         rollOut(release, START);
-        this.node = new VirtualNode(SHAPE, model, awaited(store), new World(), chance, witness, START);
+        this.node = new VirtualNode(SHAPE, model, AwaitedStore.of(store), new World(), chance, witness, START);
     }
 
     Path folder() {
@@ -115,7 +112,7 @@ final class Site implements AutoCloseable {
 
     private void restart(Release release) {
         rollOut(release, node.now());
-        node = node.successor(model, awaited(store));
+        node = node.successor(model, AwaitedStore.of(store));
         shelf.catalog().releases().forEach(kept -> node.keep(kept.id(), shelf.kept(kept)));
     }
 
@@ -140,25 +137,6 @@ final class Site implements AutoCloseable {
         public OwnCode.Ending execute(Witness.Call call, OwnCode code) {
             return ScopedValue.where(Partners.CURRENT, partners).call(code::execute);
         }
-    }
-
-    /** Returns a store whose calls have ended when they return, so that its threads decide nothing about the order of events. */
-    private static Store awaited(Store store) {
-        return (Store) Proxy.newProxyInstance(
-                Store.class.getClassLoader(), new Class<?>[] {Store.class}, (_, method, arguments) -> {
-                    try {
-                        var result = method.invoke(store, arguments);
-                        return result instanceof CompletionStage<?> stage ? ended(stage) : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
-    }
-
-    private static CompletionStage<?> ended(CompletionStage<?> stage) {
-        var future = stage.toCompletableFuture();
-        future.handle((_, _) -> true).join();
-        return future;
     }
 
     @Override
