@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.backend.CleanUp;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -57,7 +58,7 @@ final class Office {
 
     /** Returns the number of deleted messages. */
     long prune(Duration retention) {
-        return await(store.prune(node.now().minus(retention)));
+        return new CleanUp(store, this::model, Thread::startVirtualThread).run(node.now().minus(retention));
     }
 
     List<RunRecord> runs() {
