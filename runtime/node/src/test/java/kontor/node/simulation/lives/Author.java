@@ -83,6 +83,7 @@ final class Author {
             case CAPTURE_FEWER -> replace(CALL_WITH_SIZE, CALL);
             case ADD_UNREAD_FIELD -> addField(newType(), Field.Fallback.NONE);
             case ADD_FIELD_WITH_DEFAULT -> append(Role.USE, use(addField(Field.Type.INT, Field.Fallback.DEFAULT)));
+            case ADD_FIELD_WITH_MIGRATION -> append(Role.USE, use(addField(newType(), Field.Fallback.MIGRATION)));
             case ADD_FIELD -> append(Role.USE, use(addField(newType(), Field.Fallback.NONE)));
             case REMOVE_UNREAD_FIELD -> anyField(field -> !before.uses(field)).ifPresent(this::remove);
             case REMOVE_FIELD ->
@@ -112,7 +113,7 @@ final class Author {
     // --- fields
 
     private Field addField(Field.Type type, Field.Fallback fallback) {
-        fields.add(new Field(number++, random.nextInt(3) == 0, type, fallback));
+        fields.add(new Field(number++, fallback != Field.Fallback.MIGRATION && random.nextInt(3) == 0, type, fallback));
         return fields.getLast();
     }
 

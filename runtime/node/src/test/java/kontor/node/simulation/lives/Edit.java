@@ -16,6 +16,7 @@ enum Edit {
     CAPTURE_FEWER(true),
     ADD_UNREAD_FIELD(true),
     ADD_FIELD_WITH_DEFAULT(true),
+    ADD_FIELD_WITH_MIGRATION(true),
     REMOVE_UNREAD_FIELD(true),
     RENAME_FIELD(true),
     WIDEN_FIELD(true),
@@ -39,6 +40,7 @@ enum Edit {
     static List<List<Edit>> deck(RandomGenerator random) {
         var deck = new ArrayList<>(List.of(
                 List.of(REWORD, ADD_FIELD),
+                List.of(Draw.oneOf(random, REWORD, RENAME_FIELD, WIDEN_FIELD), ADD_FIELD_WITH_MIGRATION),
                 List.of(REWORD, Draw.oneOf(random, ADD_FIELD_WITH_DEFAULT, RENAME_FIELD, REMOVE_UNREAD_FIELD)),
                 List.of(REWORD, REMOVE_FIELD),
                 List.of(REWORD, WIDEN_FIELD),

@@ -25,7 +25,8 @@ record Field(int number, String name, boolean nested, Type type, Fallback fallba
     /** The author's word on data that lacks the field. */
     enum Fallback {
         NONE,
-        DEFAULT
+        DEFAULT,
+        MIGRATION
     }
 
     Field(int number, boolean nested, Type type, Fallback fallback) {
@@ -53,6 +54,18 @@ record Field(int number, String name, boolean nested, Type type, Fallback fallba
                     case DECIMAL -> "BigDecimal ";
                 }
                 + name;
+    }
+
+    String migration() {
+        return fallback == Fallback.MIGRATION
+                ? "final Migration fill%d = Migration.fill($.NOUN.%s, loan -> %s(loan.size() + %d));\n"
+                        .formatted(number, name, type == Type.DECIMAL ? "new BigDecimal" : "", number)
+                : "";
+    }
+
+    /** Returns its true value in data that lacks it, which is the one that its default or migration supplies. */
+    BigDecimal whereAbsent(int size) {
+        return BigDecimal.valueOf(fallback == Fallback.MIGRATION ? size + number : number);
     }
 
     String literal() {

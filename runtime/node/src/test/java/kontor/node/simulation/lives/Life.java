@@ -37,7 +37,7 @@ record Life(Product product, int size, int scoredFrom, List<Input> inputs) {
     /** Draws a life that begins on the first of some days. */
     static Life draw(RandomGenerator random, Product product, int size, List<Plot.Day> days) {
         var first = days.getFirst();
-        var row = values(random, product, first);
+        var row = values(random, product, size, first);
         var inputs = new ArrayList<>(List.of(new Input(first, Act.OPEN, new TreeMap<>(row))));
         int payday = random.nextInt(Draw.oneOf(random, 2, 5, days.size() + 2));
         for (int i = 0; i < days.size(); i++) {
@@ -53,7 +53,7 @@ record Life(Product product, int size, int scoredFrom, List<Input> inputs) {
                 inputs.add(new Input(
                         day,
                         Act.PAY,
-                        product.place() == Place.AWAITED_EVENT ? values(random, product, day) : Map.of()));
+                        product.place() == Place.AWAITED_EVENT ? values(random, product, size, day) : Map.of()));
             }
         }
         return new Life(product, size, first.number() + Draw.oneOf(random, 0, 5, 50, 150), inputs);
@@ -63,10 +63,9 @@ record Life(Product product, int size, int scoredFrom, List<Input> inputs) {
         return !Collections.disjoint(product.edits().get(release), List.of(Edit.ADD_FIELD, Edit.ADD_UNREAD_FIELD));
     }
 
-    /** A field that the day's release lacks has the value that a default would give it. */
-    private static Map<Integer, BigDecimal> values(RandomGenerator random, Product product, Plot.Day day) {
+    private static Map<Integer, BigDecimal> values(RandomGenerator random, Product product, int size, Plot.Day day) {
         var values = new TreeMap<Integer, BigDecimal>();
-        fields(product).forEach(field -> values.put(field.number(), BigDecimal.valueOf(field.number())));
+        fields(product).forEach(field -> values.put(field.number(), field.whereAbsent(size)));
         product.programs()
                 .get(day.release())
                 .fields()

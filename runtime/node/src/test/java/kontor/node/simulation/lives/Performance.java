@@ -1,5 +1,6 @@
 package kontor.node.simulation.lives;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,15 +18,8 @@ import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
-import kontor.node.config.NodeConfig;
 import kontor.node.release.Candidate;
-import kontor.node.release.Deployments;
-import kontor.node.simulation.AwaitedStore;
 import kontor.node.simulation.lives.Program.Place;
-import kontor.store.embedded.EmbeddedStore;
-import kontor.store.embedded.Settings;
-import kontor.store.personal.PersonalSettings;
-import kontor.store.personal.PersonalStore;
 import kontor.testkit.memory.MemoryStore;
 import org.jspecify.annotations.Nullable;
 
@@ -70,19 +64,16 @@ final class Performance {
     }
 
     /** Deploys each release on its day to an embedded store, whatever its check says. Without a retention, nothing is pruned. */
-    static Performance ofAll(Plot plot, List<Candidate> releases, @Nullable Duration retention, Path folder) {
-        var config = NodeConfig.load(null, Map.of()).withData(folder.resolve("data"));
-        try (var store = PersonalStore.ofNode(
-                        EmbeddedStore.open(config.data(), List.of(), Office.SHAPE.shards(), Settings.standard()),
-                        new PersonalSettings(folder.resolve("keys"), List.of()));
-                var deployments = new Deployments(config, store, releases.getFirst())) {
-            var performance = new Performance(plot, 0, deployments.live().get(), AwaitedStore.of(store));
+    static Performance ofAll(Plot plot, List<Candidate> releases, @Nullable Duration retention, Path folder)
+            throws IOException {
+        try (var data = new DataFolder(folder, releases.getFirst())) {
+            var performance = new Performance(plot, 0, data.deployments().live().get(), data.store());
             return performance.play(plot.lives(), day -> {
                 if (retention != null) {
                     performance.pruned += performance.office.prune(retention);
                 }
                 if (day.release() > performance.release) {
-                    performance.deploy(deployments, releases.get(day.release()));
+                    performance.deploy(data, releases.get(day.release()));
                 }
             });
         }
@@ -132,15 +123,15 @@ final class Performance {
         }
     }
 
-    private void deploy(Deployments deployments, Candidate next) {
+    private void deploy(DataFolder data, Candidate next) {
         countMoves();
         mayMove = runs.values().stream()
                 .filter(run -> !run.state().ended() && !fates.containsKey(nameOf(run)))
                 .filter(run -> run.release().id().equals(office.model().release()))
                 .toList();
         release++;
-        checks.addAll(deployments.deploy(next).lines());
-        office.restart(deployments);
+        checks.addAll(data.deploy(next).lines());
+        office.restart(data.deployments());
         plot.lives().stream()
                 .filter(life -> life.firstRelease() < release
                         && !partner.effects(life.id()).contains("sent"))

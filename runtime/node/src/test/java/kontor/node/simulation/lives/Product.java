@@ -14,9 +14,11 @@ import kontor.node.simulation.lives.Program.Place;
  */
 record Product(List<Program> programs, List<List<Edit>> edits) {
     static Product draw(RandomGenerator random, String noun, List<List<Edit>> planned) {
-        var place = random.nextInt(3) == 0 ? Place.ROW : Draw.oneOf(random, Place.values());
-        var author = new Author(
-                random, noun, place, planned.stream().flatMap(List::stream).toList());
+        var all = planned.stream().flatMap(List::stream).toList();
+        var place = all.contains(Edit.ADD_FIELD_WITH_MIGRATION) || random.nextInt(3) == 0
+                ? Place.ROW
+                : Draw.oneOf(random, Place.values());
+        var author = new Author(random, noun, place, all);
         var programs = new ArrayList<>(List.of(author.program()));
         var edits = new ArrayList<List<Edit>>(List.of(List.of()));
         for (var release : planned) {

@@ -113,6 +113,7 @@ record Program(String noun, Place place, List<Field> fields, List<Statement> bod
                     """.formatted(code(isDelayed)));
         }
         for (var field : fields) {
+            members.append(field.migration());
             if (mentions(field.name() + "Of(")) {
                 members.append("static Number %sOf(DATA data) { return %s; }\n"
                         .formatted(field.name(), field.readFrom("data")));
