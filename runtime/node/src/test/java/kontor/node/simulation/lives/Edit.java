@@ -29,7 +29,7 @@ enum Edit {
     ADD_FIELD(false),
     REMOVE_FIELD(false);
 
-    /** Whether runs should move, wherever they sleep. A few cannot, because they have sent or written the whole record. */
+    /** Whether runs should move, wherever they sleep. A few cannot, because their code copies the whole record. */
     final boolean isHarmless;
 
     Edit(boolean isHarmless) {

@@ -26,7 +26,8 @@ import kontor.testkit.virtual.Witness;
 
 /** A virtual node with its store, as customers and an operator use it. */
 final class Office {
-    static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
+    /** A deployment reads the real clock. No result depends on the date of the test if every run begins after it. */
+    static final Instant START = Instant.parse("2100-01-04T09:00:00Z");
 
     static final VirtualNode.Shape SHAPE = new VirtualNode.Shape(2, 2, 2, Duration.ofDays(200));
 
