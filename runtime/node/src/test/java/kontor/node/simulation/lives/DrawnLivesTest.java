@@ -14,14 +14,15 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class DrawnLivesTest {
-    private static final int SEEDS = 1;
+    /** A seed has about a hundred lives. In this one, open runs meet every kind of edit. */
+    private static final int FIRST_SEED = 8;
 
     @Test
     @Simulator
     void aRunComputesTheRightResultThroughYearsOfPruningAndEdits() {
         var failures = new LinkedHashMap<String, String>();
         var moves = new Moves();
-        Seeds.first(SEEDS).forEach(seed -> {
+        Seeds.from(FIRST_SEED, 1).forEach(seed -> {
             var oracles = Oracles.play(Plot.draw(seed));
             assertThat(oracles.pruned().pruned()).as("pruned messages").isPositive();
             for (var finding : oracles.findings()) {

@@ -59,7 +59,8 @@ final class Office {
 
     /** Returns the number of deleted messages. */
     long prune(Duration retention) {
-        return new CleanUp(store, this::model, Thread::startVirtualThread).run(node.now().minus(retention));
+        return new CleanUp(store, this::model, Thread::startVirtualThread)
+                .run(node.now().minus(retention));
     }
 
     List<RunRecord> runs() {
