@@ -73,6 +73,7 @@ class NodeSerializerTest {
             ShardCommand.Woken.class,
             ShardCommand.Loaded.class,
             ShardCommand.PageRead.class,
+            ShardCommand.RunsOfPage.class,
             ShardCommand.PageRefused.class,
             ShardCommand.Operate.class,
             ShardCommand.OperateRun.class,

@@ -17,6 +17,7 @@ import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.ReplayHost;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
@@ -114,7 +115,7 @@ final class RecordedAttempt extends ReplayHost implements Precedent {
     @Override
     public void differs(String reason, StepRecord recorded, String target, JsonNode request) {
         // The request of the business's own code holds only the runtime's notes.
-        var was = StepKind.of(recorded).isOwnCode() ? Json.object() : recorded.request();
+        var was = StepKind.of(recorded).isOwnCode() ? Json.object() : StepArguments.without(recorded);
         var values = "\n  recorded: " + shown(recorded.target(), was) + "\n  now:      " + shown(target, request);
         stop(new Stop.Differs(reason + values, recorded.index(), StackTraces.here()));
     }

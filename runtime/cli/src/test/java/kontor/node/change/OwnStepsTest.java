@@ -342,12 +342,12 @@ class OwnStepsTest {
         var run = send("printed", "dg");
         operator.awaitState(run, "sleeping");
         assertThat(kontor("export", "--run", run, "--url", operator.url()).out())
-                .contains("\"arguments\":\"");
+                .contains("arguments\":\"");
 
         operator.write("POST", "/db/Client/dg/forget", "");
 
         assertThat(kontor("export", "--run", run, "--url", operator.url()).out())
-                .contains("\"arguments\":null");
+                .contains("arguments\":null");
     }
 
     @Test

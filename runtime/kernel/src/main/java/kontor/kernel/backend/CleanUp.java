@@ -80,31 +80,32 @@ public final class CleanUp {
             if (candidates.isEmpty() || !newest.get().release().equals(model.release())) {
                 return CompletableFuture.completedStage(List.of());
             }
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        var free = found.withoutRelatives(candidates.values().stream()
-                                .filter(old -> old.accepted().isBefore(cutoff(old.type())))
-                                .toList());
-                        record(free.stream()
-                                .collect(Collectors.toMap(
-                                        Old::type,
-                                        Old::accepted,
-                                        BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()))));
-                        return candidates.keySet().stream()
-                                .filter(key -> free.contains(candidates.get(key)))
-                                .toList();
-                    },
-                    threads);
+            return blocking(() -> {
+                var free = found.withoutRelatives(candidates.values().stream()
+                        .filter(old -> old.accepted().isBefore(cutoff(old.type())))
+                        .toList());
+                record(free.stream()
+                        .collect(Collectors.toMap(
+                                Old::type, Old::accepted, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()))));
+                return candidates.keySet().stream()
+                        .filter(key -> free.contains(candidates.get(key)))
+                        .toList();
+            });
         }
 
         @Override
         public CompletionStage<Instant> approveAll() {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        record(Map.of(Pruned.ANY, found.oldest().minusNanos(1)));
-                        return found.oldest();
-                    },
-                    threads);
+            return blocking(() -> {
+                record(Map.of(Pruned.ANY, found.oldest().minusNanos(1)));
+                return found.oldest();
+            });
+        }
+
+        private <T> CompletionStage<T> blocking(Supplier<T> work) {
+            var start = new CompletableFuture<Boolean>();
+            var result = start.thenApply(_ -> work.get());
+            threads.execute(() -> start.complete(true));
+            return result;
         }
 
         private void record(Map<String, Instant> latest) {

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Finds the lambdas that are passed together with a constant name, as to {@code step} or to a business's own wrapper of it. */
+/** Finds the lambdas that are passed together with a constant name, as to {@code step} or to a business's own wrapper of it. Without a name, as
+ * for {@code all}, they are listed under {@code all()}. */
 final class NamedBodies implements Operands.Interpreter {
     private static final int HASH_LENGTH = 5;
 
@@ -49,6 +51,8 @@ final class NamedBodies implements Operands.Interpreter {
             arguments.stream()
                     .filter(String.class::isInstance)
                     .findFirst()
+                    .or(() -> Optional.of(call.name().stringValue() + "()")
+                            .filter(_ -> call.owner().name().equalsString("kontor/sdk/Do")))
                     .ifPresent(name -> hashes.computeIfAbsent((String) name, _ -> new ArrayList<>())
                             .add(hash(body)));
         }

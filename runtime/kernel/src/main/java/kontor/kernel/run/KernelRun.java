@@ -364,6 +364,7 @@ public final class KernelRun implements Run {
         var model = noun(noun.name());
         var filter = Filters.of(model, where);
         JointUndoSteps.register(completed, steps);
+        steps.arguments().branching(StepKind.EACH, body);
         var summary = steps.each(model, filter, row -> body.run(Values.row(row, noun.type())));
         JointUndoSteps.requireRows(completed, summary);
     }

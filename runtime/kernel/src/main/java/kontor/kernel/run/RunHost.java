@@ -300,6 +300,12 @@ public interface RunHost {
             int depth,
             Instant since,
             boolean blind) {
+        /** Returns the same step with another command. */
+        @ApiStatus.Internal
+        public EntityRequest with(EntityCommand other) {
+            return new EntityRequest(noun, id, other, key, first, cause, depth, since, blind);
+        }
+
         /** Returns the same step, translated to another release's version of the noun. */
         public EntityRequest to(NounModel other) {
             return new EntityRequest(

@@ -15,7 +15,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Digests of the values that the body of a step captures. They tell whether other code means the same by a step of this name.
+ * Digests of the values that the body of a step, or of its branches or rows, captures. They tell whether other code means the same by a step of this name.
  *
  * @param drawn how many ids and generators the run had drawn
  * @param bodies the {@linkplain kontor.kernel.model.RuleAnalysis#bodiesOf bodies} that the rule has for this name
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record StepArguments(int drawn, List<String> bodies, List<Map<String, String>> values) {
     /** The member of a step's request that holds them. */
-    public static final String MEMBER = "arguments";
+    public static final String MEMBER = "kontor:arguments";
 
     /** The path of a value that is a number. */
     public static final String NUMBER = "#";
@@ -57,7 +57,7 @@ public record StepArguments(int drawn, List<String> bodies, List<Map<String, Str
     }
 
     public static boolean areIn(StepRecord step) {
-        return step.request().has(MEMBER) && StepKind.of(step).isOwnCode();
+        return step.request().has(MEMBER);
     }
 
     /** Returns the request of a step without the digests, from which a short value could be guessed. */

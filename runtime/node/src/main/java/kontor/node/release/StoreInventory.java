@@ -133,7 +133,7 @@ public final class StoreInventory implements Inventory {
 
     @Override
     public boolean claimsExistingValues() {
-        return !store.kind().equals("cassandra");
+        return store.claimsExistingValues();
     }
 
     @Override

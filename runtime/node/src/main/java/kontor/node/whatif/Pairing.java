@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ final class Pairing {
     /** Pairs a step with the first recorded one that asks for the same, or else with the first that has its target or one of its entities. */
     Pair pair(Step step) {
         var same = take(one -> one.hash().equals(step.hash())
-                || (isAlike(Step.of(one), step) && Equivalence.test(one.request(), step.request())));
+                || (isAlike(Step.of(one), step) && Equivalence.test(StepArguments.without(one), step.request())));
         var pair = new Pair(step, same == null ? take(one -> isAlike(Step.of(one), step)) : same, same != null);
         pairs.put(step.index(), pair);
         return pair;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 import kontor.kernel.entity.TransactionPart;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 
@@ -17,7 +18,7 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
             Set.of("email.deliver", "slack.deliver", "rates.take", "keys.generate", "ai.tool");
 
     static Step of(StepRecord step) {
-        return new Step(step.index(), StepKind.of(step), step.target(), step.request(), step.hash());
+        return new Step(step.index(), StepKind.of(step), step.target(), StepArguments.without(step), step.hash());
     }
 
     /** Whether a noun's rows count as rows. A delivery counts as its mail or call. */

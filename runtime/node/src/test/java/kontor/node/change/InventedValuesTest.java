@@ -69,6 +69,8 @@ final class InventedValuesTest {
             zeroes: stay(); db.get($.Loan, "l").months();
             keepsOut: stay(); db.get($.Loan, "l").id();
             ownPayload: stay(); [[loan.cents();|]]
+            keepsParts: stay(); db.update($.Loan, "l", $.Loan.parts.to(loan.parts()));
+            replacesParts: stay(); [[db.atomically(tx -> tx.update($.Loan, "l", $.Loan.parts.to(List.of(new Loan.Part("b")))));|]]
             forcedZero: nap(); [[|loan.points();]]
             forcedNull: nap(); [[|loan.town();]]
             earlyUpdate: nap(); [[|next($.Loan.updated, about("l"), days(1));]]
@@ -97,7 +99,7 @@ final class InventedValuesTest {
                 "{'id':'l','rate':12,'months':6,'parts':[{'name':'a'}],'cents':100}");
         bank.operator().send("Loan.paid", "{'id':'l'}");
         predicted = bank.deploy(2);
-        bank.operator().write("PATCH", "/db/Loan/l", "{'rate':7.9,'months':null}");
+        bank.operator().write("PATCH", "/db/Loan/l", "{'rate':7.9,'months':null,'parts':[{'name':'a','fee':9}]}");
     }
 
     static Stream<String> readsNew() {
@@ -151,6 +153,14 @@ final class InventedValuesTest {
         assertThat(predicted.get(rule).blocked()).isZero();
         bank.end(rule);
         assertThat(bank.note(rule)).isEqualTo("old");
+    }
+
+    @Test
+    void oldCodeDoesNotEraseTheNewComponentsOfNestedRecords() {
+        assertThat(bank.end("keepsParts").get("state").asText()).isEqualTo("completed");
+        assertThat(bank.end("replacesParts").path("error").toString()).contains("KON-5110", "Loan.parts");
+        assertThat(bank.operator().get("/db/Loan/l").at("/state/parts/0/fee").asInt())
+                .isEqualTo(9);
     }
 
     @Test

@@ -52,6 +52,10 @@ final class StepArgumentsTest {
             twins: step("pay", key -> use("[[west|north]]")); nap(); step("pay", key -> use("[[north|west]]"));
             helpers: [[west|north]](); nap(); [[north|west]]();
             inserted: [[|north(); nap();]] west(); nap();
+            branch: for (var one : sellers(loan)) { all(List.of(1), atOnce(1), _ -> step("pay", key -> use(one))); nap(); }
+            race: var one = sellers(loan).get(0); first(List.of(1), String.class, _ -> one); nap();
+            rows: var one = sellers(loan).get(0); each($.Loan, row -> step("pay", key -> use(one))); nap();
+            twinBranches: all(List.of(1), atOnce(1), _ -> [[west|north]]()); nap(); all(List.of(1), atOnce(1), _ -> [[north|west]]());
             iterator: var rest = sellers(loan).iterator(); step("pay", key -> use(rest.next())); nap();
             """;
 
@@ -64,6 +68,7 @@ final class StepArgumentsTest {
             widened: var rate = loan.[[rate|percent]](); var kind = loan.kind(); step("open", key -> use(rate + " " + kind)); nap();
             set: var all = new LinkedHashSet<>(sellers(loan)); step("open", key -> use("" + all.size())); nap();
             business: step("open", key -> use("" + loadedAt)); step("call", client::call); step("call", client::call); nap();
+            sameBranch: all(List.of(1), atOnce(1), _ -> use(loan.id())); each($.Loan, row -> use(loan.id())); nap();
             laterId: var id = newId(); [[|newId();]] step("reserve", key -> use(id)); nap();
             """;
 
@@ -108,7 +113,7 @@ final class StepArgumentsTest {
     @ParameterizedTest
     @MethodSource("otherMeaning")
     void aRunStaysIfAPastStepWouldMeanSomethingElse(String rule) {
-        assertThat(predicted.get(rule).reason()).as(rule).startsWith("step 0 was step");
+        assertThat(predicted.get(rule).reason()).as(rule).startsWith("step 0 was");
         assertThat(bank.end(rule).path("stays").asText())
                 .isEqualTo(predicted.get(rule).reason());
         assertThat(bank.note(rule)).isEqualTo("old");

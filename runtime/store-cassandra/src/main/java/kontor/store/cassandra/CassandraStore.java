@@ -224,6 +224,11 @@ public final class CassandraStore extends NodeStore {
     }
 
     @Override
+    public boolean claimsExistingValues() {
+        return false;
+    }
+
+    @Override
     public String kind() {
         return CassandraProvider.NAME;
     }

@@ -104,7 +104,7 @@ final class RunSealer {
 
     /** Encrypts a step that was passed to {@link #see(StepRecord)}. */
     StepRecord step(StepRecord step, EntitySealer entities) {
-        var plain = step.request();
+        var plain = StepArguments.without(step);
         var isEmpty = plain.isNull() || (plain.isContainerNode() && plain.isEmpty());
         var request = StepKind.of(step).request();
         var names =

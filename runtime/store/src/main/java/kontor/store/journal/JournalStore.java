@@ -19,6 +19,7 @@ import kontor.kernel.port.Store.Page;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.spi.StoredPruned;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that a node needs from a store in addition to the kernel's port. */
@@ -28,6 +29,12 @@ public interface JournalStore extends Store, AutoCloseable {
      * is the safe answer: it only costs time.
      */
     default boolean shared() {
+        return true;
+    }
+
+    /** Whether the store claims the values of a field that has become unique when it adopts the model. Otherwise the node rebuilds the noun. */
+    @ApiStatus.Internal
+    default boolean claimsExistingValues() {
         return true;
     }
 

@@ -112,6 +112,11 @@ public abstract class StoreLayer implements JournalStore {
     }
 
     @Override
+    public boolean claimsExistingValues() {
+        return inner.claimsExistingValues();
+    }
+
+    @Override
     public String kind() {
         return inner.kind();
     }

@@ -20,6 +20,7 @@ import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
@@ -95,7 +96,7 @@ public final class OpenRuns {
         }
         var known = progress.get(parent.run().id());
         return known == null
-                ? new EachState(each.target(), each.request(), null, true, 0, pages, 0, 0)
+                ? new EachState(each.target(), StepArguments.without(each), null, true, 0, pages, 0, 0)
                 : new EachState(
                         known.noun(),
                         known.where(),

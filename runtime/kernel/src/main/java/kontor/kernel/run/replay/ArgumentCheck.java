@@ -1,5 +1,7 @@
 package kontor.kernel.run.replay;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Model;
@@ -25,6 +27,7 @@ public final class ArgumentCheck {
     private int trialBudget = 20_000_000;
 
     private boolean hasSeenSecret;
+    private @Nullable String ofBranching;
 
     ArgumentCheck(Model code, RuleModel rule, RunJournal journal) {
         this.code = code;
@@ -41,7 +44,9 @@ public final class ArgumentCheck {
     public @Nullable String recorded(StepKind kind, String name, Object body) {
         var values = new CapturedValues(STEP_BUDGET, journal.drawn());
         var arguments = of(kind, name, values.of(body));
-        return hasSeenSecret || values.budget() < 0 ? null : arguments.text();
+        return hasSeenSecret || (!kind.isOwnCode() && arguments.areTrivial()) || values.budget() < 0
+                ? null
+                : arguments.text();
     }
 
     /** Rejects code on trial whose body for a recorded step has other arguments. */
@@ -54,9 +59,30 @@ public final class ArgumentCheck {
         });
     }
 
+    /** Notes the body of the branches or rows that the next step starts. Their steps are in other runs, so the parent has only this to compare. */
+    public void branching(StepKind kind, Object body) {
+        var before = journal.recordedAt(journal.next());
+        ofBranching = before == null ? recorded(kind, "", body) : null;
+        if (before != null && kind.is(before)) {
+            compare(before, body);
+        }
+    }
+
+    /** Returns the request of a step that suspends the run, as it is recorded. */
+    JsonNode noted(StepKind kind, JsonNode request) {
+        var arguments = ofBranching;
+        ofBranching = null;
+        return arguments != null && (kind == StepKind.ALL || kind == StepKind.FIRST || kind == StepKind.EACH)
+                ? request.<ObjectNode>deepCopy().put(StepArguments.MEMBER, arguments)
+                : request;
+    }
+
     // The name of an SQL step begins with its data source.
     private StepArguments of(StepKind kind, String name, List<Map<String, String>> values) {
         var written = kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
-        return new StepArguments(journal.drawn(), code.analysis().bodiesOf(rule.name(), written), values);
+        return new StepArguments(
+                journal.drawn(),
+                code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written : kind + "()"),
+                values);
     }
 }

@@ -13,6 +13,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.Refusals;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import org.jspecify.annotations.Nullable;
@@ -218,8 +219,7 @@ public final class EarlierWork {
         earlier.step = step;
         earlier.lineup = lineup;
         // The stored hash is erased with the answer, too.
-        earlier.hash =
-                StepKind.of(step).hash(step.target(), Doubts.without(step).request());
+        earlier.hash = StepKind.of(step).hash(step.target(), StepArguments.without(Doubts.without(step)));
     }
 
     private static String action(String kind, String target) {
@@ -261,7 +261,8 @@ public final class EarlierWork {
         }
         return one.hasLostRequest()
                 ? StepKind.TRANSACTION.is(step) || mentions.isOfPresentSubject(step.target())
-                : !mentions.present(mentions.in(step.target(), step.request())).isEmpty();
+                : !mentions.present(mentions.in(step.target(), StepArguments.without(step)))
+                        .isEmpty();
     }
 
     private Verdict match(StepKind kind, String target, JsonNode request, String hash, boolean byChance) {
@@ -348,7 +349,7 @@ public final class EarlierWork {
     }
 
     private boolean isAboutOthers(Earlier one, Set<JsonNode> about) {
-        var named = mentions.in(one.step.target(), one.step.request());
+        var named = mentions.in(one.step.target(), StepArguments.without(one.step));
         return !one.hasLostRequest() && !named.isEmpty() && !about.isEmpty() && Collections.disjoint(named, about);
     }
 
@@ -361,6 +362,7 @@ public final class EarlierWork {
             return mentions.isOfPresentSubject(step.target())
                     || (mentions.areAll(about) && !doneForSome.contains(action(step.kind(), step.target())));
         }
-        return !about.isEmpty() && about.equals(mentions.present(mentions.in(step.target(), step.request())));
+        return !about.isEmpty()
+                && about.equals(mentions.present(mentions.in(step.target(), StepArguments.without(step))));
     }
 }

@@ -14,6 +14,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.personal.Erasure;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
@@ -45,7 +46,8 @@ public final class StepMatch {
 
     /** Whether they do it with the same values. */
     boolean isSameRequest(StepRecord recorded, JsonNode request) {
-        return Equivalence.test(recorded.request(), request) || Equivalence.test(translated(recorded), request);
+        return Equivalence.test(StepArguments.without(recorded), request)
+                || Equivalence.test(translated(recorded), request);
     }
 
     /** Returns steps of any release in the names of this code. */
@@ -89,7 +91,7 @@ public final class StepMatch {
     }
 
     private JsonNode translated(StepRecord step) {
-        var request = step.request();
+        var request = StepArguments.without(step);
         var noun = nounOf(step);
         return switch (StepKind.of(step).request()) {
             case MESSAGE -> message(step.target(), request);

@@ -381,7 +381,7 @@ public final class Steps {
         }
         var reason = suspension.apply(journal.index());
         if (before == null) {
-            journal.addOpen(host.clock(), 1);
+            journal.addOpen(arguments.noted(kind, request), host.clock(), 1);
         }
         journal.suspend(reason);
         throw new IllegalStateException("a suspended run continued");

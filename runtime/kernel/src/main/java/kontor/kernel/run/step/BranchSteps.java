@@ -13,6 +13,7 @@ import kontor.kernel.run.BranchPlan;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.RunJournal;
 import kontor.kernel.run.replay.Steps;
@@ -91,6 +92,9 @@ public final class BranchSteps {
 
     private <T, R extends @Nullable Object> BranchOutcomes outcomes(BranchCall<T, R> call) {
         requireAllowed(call);
+        if (!call.items().isEmpty()) {
+            steps.arguments().branching(call.kind(), call.body());
+        }
         if (steps.levels().isNext(journal.next())) {
             branch(call);
         }
@@ -130,7 +134,7 @@ public final class BranchSteps {
     private JsonNode request(BranchCall<?, ?> call) {
         var request = Json.object();
         var before = journal.recordedAt(journal.next());
-        if (before != null && before.request() instanceof ObjectNode recorded) {
+        if (before != null && StepArguments.without(before) instanceof ObjectNode recorded) {
             request.setAll(recorded);
         } else {
             request.put(BranchPlan.AT_ONCE, call.options().atOnce()).put(FORM, BranchValues.form(call.type()));

@@ -222,6 +222,7 @@ public final class EntitySteps {
                 blind);
         if (steps.isOldRelease()) {
             request = request.to(steps.newest(noun));
+            request = request.with(new NewerParts(steps, noun, request.noun(), id).keptBy(request.command()));
             steps.requireReadable(noun.name(), CommandTranslation.misfits(request.noun(), request.command()));
             var gaps = CommandTranslation.gapsIfNew(noun, request.noun(), request.command());
             if (!gaps.isEmpty() && !steps.current(noun, id).exists()) {
