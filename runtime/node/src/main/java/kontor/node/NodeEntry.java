@@ -10,6 +10,8 @@ import kontor.connectors.webhook.Sender;
 import kontor.ingress.HttpPort;
 import kontor.ingress.access.Keys;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.FieldMigration;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Embedder;
 import kontor.node.config.NodeConfig;
 import kontor.node.restore.Identity;
@@ -32,6 +34,7 @@ final class NodeEntry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeEntry.class);
 
     private static final String DATA = "store";
+    private static final String MIGRATIONS = "migrations";
 
     private final SharedSettings shared;
     private final HttpPort port;
@@ -55,16 +58,34 @@ final class NodeEntry implements AutoCloseable {
     }
 
     /** Returns when the node is a member of its cluster. May be repeated. */
-    void admit(JournalStore store, Identity identity, Keys keys) {
+    void admit(JournalStore store, Identity identity, Keys keys, Model model) {
         port.refuseUnsafeAccess(keys);
         joining.clock().start(store::serverTime);
         var data = Ids.hash(Timelines.storeOf(store.plain()), identity.owner());
         joining.announce(DATA, data);
+        joining.announce(MIGRATIONS, "known");
         joining.join();
         requireSameData(data);
+        requireUpgradeForMigrations(model);
         if (!compared) {
             shared.compare(joining.others()).forEach(LOG::warn);
             compared = true;
+        }
+    }
+
+    // An older node would go on writing during the fill, and then could not load the release.
+    private void requireUpgradeForMigrations(Model model) {
+        if (model.nouns().stream()
+                .allMatch(noun -> FieldMigration.all(noun.shape()).isEmpty())) {
+            return;
+        }
+        for (var other : joining.others()) {
+            if (!other.settings().containsKey(MIGRATIONS)) {
+                throw new KontorException(
+                        Code.SETTINGS_CONFLICT,
+                        "this release has a migration, and " + other.address()
+                                + " runs a version of Kontor before 0.4.0. Upgrade all nodes with the previous release first");
+            }
         }
     }
 

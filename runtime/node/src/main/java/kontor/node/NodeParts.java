@@ -69,7 +69,8 @@ record NodeParts(
                     return databases;
                 },
                 files.open(store),
-                () -> entry.admit(store, ownership.identity(), keys),
+                () -> entry.admit(
+                        store, ownership.identity(), keys, candidate.code().model()),
                 () -> !paused
                         && calls.allowSteps()
                         && !new StoredPause(store, PekkoNode.CLOCK).state().paused());

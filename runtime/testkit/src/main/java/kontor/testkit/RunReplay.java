@@ -12,6 +12,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
@@ -53,7 +54,17 @@ final class RunReplay {
                     "the step '" + unused.getFirst() + "' was not executed, because the replay has reached"
                             + " no step of that name without a recorded outcome: " + ends.getFirst());
         }
-        return ends.getFirst();
+        var end = ends.getFirst();
+        boolean lacksArguments = export.runs().stream()
+                .flatMap(run -> run.steps().stream())
+                .anyMatch(step -> StepKind.of(step).isOwnCode() && StepArguments.of(step) == null);
+        return lacksArguments
+                ? new Replayed(
+                        end.ending(),
+                        end.result(),
+                        end.description()
+                                + "; some steps were recorded without their arguments, and are compared only by name")
+                : end;
     }
 
     /** {@code mustPass} is false for a branch that may fail as it did, because its parent has continued without it. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.node.access.Caller;
+import kontor.node.change.Choir;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
@@ -62,6 +63,7 @@ class RollingUpgradeIT {
         old.awaitReady();
         bookAndAssign();
         upgradeTheSchema();
+        refuseAMigration();
         var upgraded = launch(NodeProcess.JAR);
         underLoad(() -> {
             upgraded.awaitReady();
@@ -220,6 +222,20 @@ class RollingUpgradeIT {
         var arguments = new ArrayList<>(List.of("schema"));
         businesses.forEach(jar -> arguments.addAll(List.of("--business", jar.toString())));
         NodeProcess.command(folder, nodes.getFirst().environment(), arguments);
+    }
+
+    private void refuseAMigration() throws IOException {
+        var usual = businesses;
+        var migrating = Choir.then("")
+                .edit("// rules", "final Migration fee = Migration.fill($.Singer.fee, singer -> 1);")
+                .jar(folder);
+        businesses = Stream.concat(usual.stream(), Stream.of(migrating)).toList();
+        try (var refused = launch(NodeProcess.JAR)) {
+            Caller.await(() -> !refused.isAlive());
+            assertThat(refused.log()).contains("KON-1210", "this release has a migration");
+        }
+        nodes.removeLast();
+        businesses = usual;
     }
 
     private void upgrade(int node, String result) throws IOException {

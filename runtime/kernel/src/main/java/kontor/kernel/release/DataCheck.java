@@ -191,6 +191,9 @@ public final class DataCheck {
                                 && field.names().stream().anyMatch(columns::contains))) {
             unfilled.add(noun.name());
         }
+        if (before == null && read.get() == SAMPLE) {
+            notes.add(noun.name() + ": only the first " + SAMPLE + " rows were checked");
+        }
         filled.forEach(
                 (field, rows) -> notes.add(new Data(noun.name(), field, "gets its default", rows, false).line()));
         counts.forEach((misfit, rows) -> report(noun, misfit, rows, columns, isNew(noun, misfit, types)));

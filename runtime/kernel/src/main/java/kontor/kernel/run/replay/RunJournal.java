@@ -19,7 +19,6 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.WriteSizes;
@@ -30,6 +29,7 @@ import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepArguments;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -95,10 +95,7 @@ public final class RunJournal {
         this.forced = ticket.run().release().forced();
         this.trial = trial;
         this.hasOwnCode = trial != null && code.keptRuleOf(ticket.run()) != null;
-        this.isOtherCode = hasOwnCode
-                || (trial != null
-                        && code.rule(ticket.run().rule()) instanceof RuleModel rule
-                        && !rule.fingerprint().equals(ticket.run().fingerprint()));
+        this.isOtherCode = hasOwnCode || (trial != null && mayDiffer(code, ticket.run()));
         this.host = host;
         this.lostSecrets = new LostSecrets(ticket, code.analysis());
         this.windDown = new WindDown(ticket, host);
@@ -112,6 +109,13 @@ public final class RunJournal {
             }
         }
         beginAt(0);
+    }
+
+    // A test has no release, and replays the run of a node in order to learn whether it would move.
+    private static boolean mayDiffer(Model code, RunRecord run) {
+        var rule = code.rule(run.rule());
+        return (code.release().isEmpty() && !run.release().id().isEmpty())
+                || (rule != null && !rule.fingerprint().equals(run.fingerprint()));
     }
 
     // A run that was compensated and then retried restarts after the compensation, with new step indexes and ids.
