@@ -12,11 +12,16 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodTransform;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
+import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.LambdaMetafactory;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Set;
 import kontor.kernel.guard.Brake;
@@ -25,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the {@link Brake} to a class of a business: before each jump back, before each call of a method by itself, and
  * at the start of each lambda, which an endless stream calls. Calls that would end the process throw instead. Calls
- * with an effect outside get their {@link Fences}.
+ * with an effect outside get their {@link Fences}. Lambdas become serializable, because only their serial form says which code a
+ * step was given.
  */
 final class Brakes implements CodeTransform {
     private static final ClassDesc BRAKE = ClassDesc.of(Brake.class.getName());
@@ -95,8 +101,10 @@ final class Brakes implements CodeTransform {
         var brakes = new Brakes(method, code, loops);
         return brakes.isLambda()
                 || code.elementStream()
-                        .anyMatch(
-                                element -> brakes.repeats(element) || exits(element) || Fences.before(element) != null);
+                        .anyMatch(element -> brakes.repeats(element)
+                                || brakes.makesPlainLambda(element)
+                                || exits(element)
+                                || Fences.before(element) != null);
     }
 
     private boolean isLambda() {
@@ -115,6 +123,24 @@ final class Brakes implements CodeTransform {
                 || (element instanceof InvokeInstruction call
                         && call.name().equals(method.methodName())
                         && call.type().equals(method.methodType()));
+    }
+
+    private boolean makesPlainLambda(CodeElement element) {
+        return loops
+                && element instanceof InvokeDynamicInstruction dynamic
+                && dynamic.bootstrapMethod().methodName().equals("metafactory");
+    }
+
+    private static DynamicCallSiteDesc serializable(InvokeDynamicInstruction lambda) {
+        var arguments = new ArrayList<>(lambda.bootstrapArgs());
+        arguments.add(LambdaMetafactory.FLAG_SERIALIZABLE);
+        var factory = ConstantDescs.ofCallsiteBootstrap(
+                lambda.bootstrapMethod().owner(),
+                "altMetafactory",
+                ConstantDescs.CD_CallSite,
+                ConstantDescs.CD_Object.arrayType());
+        return DynamicCallSiteDesc.of(
+                factory, lambda.name().stringValue(), lambda.typeSymbol(), arguments.toArray(ConstantDesc[]::new));
     }
 
     private static boolean exits(CodeElement element) {
@@ -147,6 +173,8 @@ final class Brakes implements CodeTransform {
             var type = call.typeSymbol();
             var onRuntime = call.owner().asSymbol().equals(RUNTIME);
             builder.invokestatic(BRAKE, "exit", onRuntime ? type.insertParameterTypes(0, RUNTIME) : type);
+        } else if (makesPlainLambda(element)) {
+            builder.invokedynamic(serializable((InvokeDynamicInstruction) element));
         } else {
             builder.with(element);
         }

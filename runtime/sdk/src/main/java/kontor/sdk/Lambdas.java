@@ -31,25 +31,25 @@ public final class Lambdas {
 
     /** The body of a step with a result. It gets the step's idempotency key, and may block. */
     @FunctionalInterface
-    public interface StepBody<T extends @Nullable Object> {
+    public interface StepBody<T extends @Nullable Object> extends Serializable {
         T run(String key) throws Throwable;
     }
 
     /** The body of a step without a result. It gets the step's idempotency key, and may block. */
     @FunctionalInterface
-    public interface StepTask {
+    public interface StepTask extends Serializable {
         void run(String key) throws Throwable;
     }
 
     /** The body of a transaction or a query with a result. */
     @FunctionalInterface
-    public interface SqlBody<T extends @Nullable Object> {
+    public interface SqlBody<T extends @Nullable Object> extends Serializable {
         T run(Connection connection) throws Exception;
     }
 
     /** The body of a transaction without a result. */
     @FunctionalInterface
-    public interface SqlTask {
+    public interface SqlTask extends Serializable {
         void run(Connection connection) throws Exception;
     }
 

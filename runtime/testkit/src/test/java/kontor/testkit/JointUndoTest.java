@@ -199,14 +199,14 @@ class JointUndoTest {
     }
 
     @Test
-    void aBranchThatIsRetriedAfterItsParentsCompensationIsUndoneToo() {
+    void aBranchThatIsRetriedAfterItsParentsCompensationDoesNothing() {
         withoutCrash(Agency.class, stage -> {
             stage.downFor = "+b";
             stage.send("m", $.Tally.hit, hit("a b", 0));
             stage.downFor = null;
             stage.operate(branch(stage, 1, 1), Operation.RETRY);
 
-            assertThat(stage.accepted).containsExactly("+a", "-a", "+b", "-b");
+            assertThat(stage.accepted).containsExactly("+a", "-a");
         });
     }
 

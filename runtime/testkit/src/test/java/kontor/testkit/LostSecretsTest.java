@@ -110,6 +110,9 @@ class LostSecretsTest {
         FIELD,
         GETTER,
         OLDER,
+        DECIDED_EARLIER,
+        CAUGHT,
+        INNER_MAP,
         COLLECTED,
         STREAMED,
         BRANCH,
@@ -129,9 +132,9 @@ class LostSecretsTest {
         IN_REQUEST,
         OTHER_COMPONENTS,
         AGAIN,
+        AGAIN_IF_NULL,
         RENEWED_IN_LOOP,
         BRANCHES,
-        COMPARED,
         COMMAND
     }
 
@@ -215,6 +218,32 @@ class LostSecretsTest {
             case SQL -> useLogin(overnight(api.sql("users").transaction("login", Login.class, _ -> fresh())));
             case API_KEY ->
                 use(send($.API.generateKey, new API.GenerateKey("a")).key());
+            default -> needsIndirectly(form);
+        }
+    }
+
+    private static void needsIndirectly(Needing form) {
+        switch (form) {
+            case DECIDED_EARLIER -> {
+                long fee = "pw".equals(login().password()) ? 0 : 5;
+                note(overnight(fee));
+            }
+            case CAUGHT -> {
+                var login = login();
+                var mode = "known";
+                try {
+                    Objects.requireNonNull(login.password());
+                } catch (RuntimeException e) {
+                    mode = "anonymous";
+                }
+                note(overnight(mode));
+            }
+            case INNER_MAP -> {
+                var headers = new HashMap<String, String>();
+                var request = List.of(headers);
+                headers.put("authorization", "Bearer " + login().password());
+                use(overnight(request));
+            }
             default -> useLogin(overnight(Run.current().call("partner", "login", "ada", Login.class)));
         }
     }
@@ -230,6 +259,13 @@ class LostSecretsTest {
             case AGAIN -> {
                 sleep(days(1));
                 useLogin(login());
+            }
+            case AGAIN_IF_NULL -> {
+                var current = overnight(login);
+                if (current.password() == null) {
+                    current = login();
+                }
+                useLogin(current);
             }
             case RENEWED_IN_LOOP -> {
                 var current = login;
@@ -247,7 +283,7 @@ class LostSecretsTest {
                         })
                         .getFirst()
                         .name());
-            case COMPARED -> use(login.pin() == 7);
+
             case COMMAND -> use(send($.Trip.book, booking("later")).id());
         }
         sleep(days(1));
@@ -271,6 +307,9 @@ class LostSecretsTest {
 
         final Rule regrets = on($.Tally.regretted, hit -> {
                     var login = login();
+                    if (hit.other().equals("guard") && login.password() == null) {
+                        return;
+                    }
                     if (hit.other().equals("password")) {
                         undo(() -> useLogin(login));
                     } else {
@@ -326,6 +365,11 @@ class LostSecretsTest {
         desk($.Tally.regretted, "password")
                 .thenNothingCreates($.Mark)
                 .then(world -> assertThat(world.runs().toString()).contains("Login.password"));
+    }
+
+    @Test
+    void aCompensationThatTheReplayCannotReachIsReported() {
+        desk($.Tally.regretted, "guard").thenFails("KON-5107");
     }
 
     @Test

@@ -108,7 +108,7 @@ final class CheckCommand extends NodeCommand {
         return report.runs().stream().allMatch(runs -> runs.untried() == 0)
                 ? " can be deployed"
                 : " can be deployed; the runs that were not tried will move or stay, and " + OutsideCalls.OPTION
-                        + " tries them";
+                        + " tries those that make calls outside a step";
     }
 
     private ChangeReport checkStore(Candidate candidate, OutsideCalls outside, NodeConfig config) {

@@ -186,6 +186,36 @@ class MigrationsTest {
     }
 
     @Test
+    void aMigrationThatComesAReleaseLateIsTriedAndNoRunTakesTheZeroForItsValue() throws Exception {
+        var rule =
+                "final Rule late = on($.Loan.sold, it -> { var loan = db.get($.Loan, it.id()); sleep(days(1)); /*use*/ });";
+        var late = Lender.SECOND.edit("/*migrations*/", rule);
+        try (var stage = start("one", Lender.FIRST, "")) {
+            var bank = stage.operator();
+            bank.write("POST", "/db/Loan", "{'id':'a','percent':9}");
+            stage.deploy(late.edit(Lender.RATE, ""));
+            bank.awaitState(bank.send("Loan.sold", "{'id':'a','loans':[]}"), "sleeping");
+
+            assertThat(stage.deploy(late.edit("/*use*/", "rateOf(loan);")).lines())
+                    .asString()
+                    .contains("1 stay", "recorded before the migration", "1 row: is filled");
+        }
+    }
+
+    @Test
+    void theCheckObjectsIfARunThatStaysMayChangeTheInputOfAMigration() throws Exception {
+        var write = "db.update($.Loan, it.id(), $.Loan.percent.plus(1)); db.create($.Loan, loan(it.id(), 3));";
+        try (var stage = start("one", Lender.FIRST.edit("db.create($.Loan, loan(it.id(), 3));", write), "")) {
+            asleep(stage.operator(), "Loan.promised", "stays");
+
+            var report = stage.deploy(jar(Lender.SECOND));
+
+            assertThat(report.lines()).anyMatch(line -> line.startsWith("DATA") && line.contains("Lender.promise"));
+            assertThat(report.isSafe(List.of("Loan.basisPoints"))).isTrue();
+        }
+    }
+
+    @Test
     void withoutTheMigrationRowsKeepTheirValuesAndOldRunsInventNone() throws Exception {
         try (var stage = start("one", Lender.FIRST, "")) {
             var bank = stage.operator();

@@ -100,7 +100,8 @@ class LongRunsBacktestTest {
 
         for (var file : files) {
             for (var option : List.of("--dry-run", "--no-rules")) {
-                var printed = kontor("import", "Loan", file, option, "--url", node.url());
+                var printed =
+                        kontor("import", "Loan", file.replace("fix.", "fix.assumed."), option, "--url", node.url());
                 assertThat(printed.exit()).isOne();
                 assertThat(printed.out() + printed.err())
                         .containsPattern("2 (would be )?refused")
@@ -122,6 +123,14 @@ class LongRunsBacktestTest {
     void runsThatSleepThroughThePeriodCountOnlyIfTheyMightHaveWoken() {
         assertThat(verdict(BANK.edit("24", "12"))).isEqualTo("same");
         assertThat(verdict(BANK.edit("days(30)", "seconds(1)"))).isEqualTo("cannot_tell");
+    }
+
+    @Test
+    void aChangedMessageThatIsDueAfterThePeriodCannotBeTold() {
+        var later = BANK.edit(
+                "sleep(days(30));", "sleep(days(30)); send($.Loan.due, new Loan.Due(loan.id()), in(days(14)));");
+
+        assertThat(backtest(later, since).out()).contains("cannot tell", "due after the period");
     }
 
     @Test

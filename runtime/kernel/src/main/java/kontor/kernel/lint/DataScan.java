@@ -1,11 +1,14 @@
 package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +21,8 @@ import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.Shape;
+import kontor.kernel.model.Sketch;
+import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
 
 /** Analyses each rule when it is first asked about. Thread-safe. */
@@ -32,7 +37,9 @@ final class DataScan implements RuleAnalysis {
     private final Set<String> own = new TreeSet<>();
     private final Function<String, byte @Nullable []> resources;
     private final Map<String, DataUse> data = new ConcurrentHashMap<>();
-    private final Map<String, Map<String, List<String>>> bodies = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, List<Sketch>>> bodies = new ConcurrentHashMap<>();
+    private final Map<Class<?>, Optional<Lambda>> lambdas = new ConcurrentHashMap<>();
+    private final Set<String> records = new HashSet<>();
     private @Nullable OwnCalls calls;
 
     DataScan(
@@ -55,6 +62,7 @@ final class DataScan implements RuleAnalysis {
     private void addRecords(Shape shape) {
         if (DataUse.element(shape) instanceof Shape.Struct record && !record.isBuiltIn()) {
             own.add(DataUse.nameOf(record.type()));
+            records.add(DataUse.nameOf(record.type()));
             record.fields().forEach(field -> addRecords(field.shape()));
         }
     }
@@ -65,7 +73,7 @@ final class DataScan implements RuleAnalysis {
     }
 
     @Override
-    public List<String> bodiesOf(String rule, String step) {
+    public List<Sketch> bodiesOf(String rule, String step) {
         return bodies.computeIfAbsent(rule, this::readBodies).getOrDefault(step, List.of());
     }
 
@@ -74,7 +82,30 @@ final class DataScan implements RuleAnalysis {
         return resources.apply(DataUse.nameOf(type) + ".class");
     }
 
-    private synchronized Map<String, List<String>> readBodies(String rule) {
+    @Override
+    public Optional<Lambda> codeOf(Object lambda) {
+        return lambdas.computeIfAbsent(lambda.getClass(), _ -> readLambda(lambda));
+    }
+
+    private synchronized Optional<Lambda> readLambda(Object lambda) {
+        var type = lambda.getClass();
+        var methods = classes.isOwn(DataUse.nameOf(type.getNestHost())) ? bodiesOf(lambda) : List.<MethodKey>of();
+        var scan = new LambdaScan(classes, methods);
+        return methods.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Lambda(scan.sketch(), scan.tables(type.getClassLoader())));
+    }
+
+    private List<MethodKey> bodiesOf(Object lambda) {
+        var body = RuleCode.body(lambda);
+        return body != null
+                ? List.of(body)
+                : classes.methods(DataUse.nameOf(lambda.getClass()), "run").stream()
+                        .map(Method::key)
+                        .toList();
+    }
+
+    private synchronized Map<String, List<Sketch>> readBodies(String rule) {
         return NamedBodies.in(methods(rule), classes);
     }
 
@@ -87,13 +118,7 @@ final class DataScan implements RuleAnalysis {
         if (calls == null) {
             calls = new OwnCalls(classes, uses, own);
         }
-        var body = RuleCode.body(lambda);
-        return calls.from(
-                body != null
-                        ? List.of(body)
-                        : classes.methods(DataUse.nameOf(lambda.getClass()), "run").stream()
-                                .map(Method::key)
-                                .toList());
+        return calls.from(bodiesOf(lambda));
     }
 
     private synchronized DataUse readData(String name) {
@@ -101,7 +126,7 @@ final class DataScan implements RuleAnalysis {
         if (methods.isEmpty()) {
             return DataUse.NONE;
         }
-        var flow = new RecordFlow(classes, this::recordOfWords);
+        var flow = new RecordFlow(classes, wires, this::recordOfWords);
         var found = new DataUse(
                 new HashSet<>(),
                 new HashSet<>(),
@@ -109,11 +134,14 @@ final class DataScan implements RuleAnalysis {
                 flow.whole,
                 flow.mailed,
                 new HashSet<>(),
+                new HashSet<>(),
                 new HashSet<>());
         for (var method : methods) {
             flow.read(method);
+            method.model().code().ifPresent(code -> Operands.follow(code, new Changes(wires, found.changed())));
             uses.of(method).forEach(use -> add(use, found));
         }
+        records.forEach(record -> found.read().addAll(ConstructorInputs.of(record, classes)));
         if (Objects.requireNonNull(model.rule(name)).answers()) {
             flow.answers(methods.getFirst());
         }
@@ -144,6 +172,24 @@ final class DataScan implements RuleAnalysis {
                                     .add(DataUse.nameOf(noun.shape().type())));
                 }
             }
+        }
+    }
+
+    /** Collects the fields on which the code calls {@code to}, {@code plus} and the like. */
+    private record Changes(Wires wires, Set<String> fields) implements Operands.Interpreter {
+        @Override
+        public Object field(FieldInstruction load) {
+            return Objects.requireNonNullElse(wires.word(load), Operands.UNKNOWN);
+        }
+
+        @Override
+        public Object call(InvokeInstruction call, List<Object> arguments, int line) {
+            if (call.type().stringValue().endsWith("/words/Change;")
+                    && !arguments.isEmpty()
+                    && arguments.getFirst() instanceof Field<?, ?> field) {
+                fields.add(field.noun().name() + "." + field.name());
+            }
+            return Operands.UNKNOWN;
         }
     }
 

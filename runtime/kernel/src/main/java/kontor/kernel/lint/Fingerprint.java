@@ -53,13 +53,6 @@ final class Fingerprint {
         return Ids.hash(fingerprint.text.toString());
     }
 
-    /** Like {@link #of}, without the name of the first method, which Kotlin numbers by its place in the file. */
-    static String ofBody(ReachableCode code) {
-        var fingerprint = new Fingerprint(code);
-        code.methods().forEach(fingerprint::method);
-        return Ids.hash(fingerprint.text.substring(fingerprint.text.indexOf("\n") + 1));
-    }
-
     private void method(Method method) {
         labels = new HashMap<>();
         line("method", name(method.key()));

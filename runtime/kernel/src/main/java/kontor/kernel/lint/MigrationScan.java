@@ -19,7 +19,7 @@ final class MigrationScan {
             return null;
         }
         var uses = new UseIndex(classes);
-        var flow = new RecordFlow(classes, type -> type);
+        var flow = new RecordFlow(classes, new Wires(List.of()), type -> type);
         var reads = new TreeSet<String>();
         for (var method : new OwnCalls(classes, uses, List.of(record, body.owner())).from(List.of(body))) {
             flow.read(method);

@@ -6,27 +6,41 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import kontor.kernel.model.Sketch;
 
-/** Finds the lambdas that are passed together with a constant name, as to {@code step} or to a business's own wrapper of it. Without a name, as
- * for {@code all}, they are listed under {@code all()}. */
+/**
+ * Groups lambdas by the constant name with which they are passed, as to {@code step} or to a business's own wrapper of it. Those of
+ * {@code all} are listed under {@code all()}, and those without a name under the empty one.
+ */
 final class NamedBodies implements Operands.Interpreter {
-    private static final int HASH_LENGTH = 5;
+    private final Map<MethodKey, Set<String>> names = new LinkedHashMap<>();
 
-    private final ClassIndex classes;
-    private final Map<String, List<String>> hashes = new HashMap<>();
+    private NamedBodies() {}
 
-    private NamedBodies(ClassIndex classes) {
-        this.classes = classes;
+    static Map<String, List<Sketch>> in(List<Method> methods, ClassIndex classes) {
+        var bodies = new NamedBodies();
+        for (var method : methods) {
+            if (LambdaScan.isLambda(method.key())) {
+                bodies.namesOf(method.key());
+            }
+            method.model().code().ifPresent(code -> Operands.follow(code, bodies));
+        }
+        // The rule's own body contains all others.
+        methods.stream().limit(1).forEach(rule -> bodies.names.remove(rule.key()));
+        var byName = new HashMap<String, List<Sketch>>();
+        bodies.names.forEach((body, names) -> (names.isEmpty() ? Set.of("") : names)
+                .forEach(name -> byName.computeIfAbsent(name, _ -> new ArrayList<>())
+                        .add(new LambdaScan(classes, List.of(body)).sketch())));
+        return byName;
     }
 
-    /** Returns the hashes of the lambdas by name, in the order of the code. */
-    static Map<String, List<String>> in(List<Method> methods, ClassIndex classes) {
-        var bodies = new NamedBodies(classes);
-        methods.forEach(method -> method.model().code().ifPresent(code -> Operands.follow(code, bodies)));
-        return bodies.hashes;
+    private Set<String> namesOf(MethodKey body) {
+        return names.computeIfAbsent(body, _ -> new HashSet<>());
     }
 
     @Override
@@ -42,25 +56,24 @@ final class NamedBodies implements Operands.Interpreter {
     @Override
     public Object dynamic(InvokeDynamicInstruction call, List<Object> captured) {
         var handles = MethodKey.handles(call);
+        handles.forEach(this::namesOf);
         return handles.isEmpty() ? Operands.UNKNOWN : handles.getFirst();
     }
 
     @Override
     public Object call(InvokeInstruction call, List<Object> arguments, int line) {
-        if (!arguments.isEmpty() && arguments.getLast() instanceof MethodKey body) {
+        var target = MethodKey.of(call);
+        if (!target.owner().startsWith("java/")
+                && !arguments.isEmpty()
+                && arguments.getLast() instanceof MethodKey body) {
+            if (target.owner().equals("kontor/sdk/Do") && !target.name().equals("step")) {
+                namesOf(body).add(target.name() + "()");
+            }
             arguments.stream()
                     .filter(String.class::isInstance)
-                    .findFirst()
-                    .or(() -> Optional.of(call.name().stringValue() + "()")
-                            .filter(_ -> call.owner().name().equalsString("kontor/sdk/Do")))
-                    .ifPresent(name -> hashes.computeIfAbsent((String) name, _ -> new ArrayList<>())
-                            .add(hash(body)));
+                    .limit(1)
+                    .forEach(name -> namesOf(body).add((String) name));
         }
         return Operands.UNKNOWN;
-    }
-
-    private String hash(MethodKey body) {
-        return Fingerprint.ofBody(new ReachableCode(classes::type, body.owner(), body.name(), body.descriptor()))
-                .substring(0, HASH_LENGTH);
     }
 }

@@ -7,14 +7,18 @@ import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import kontor.sdk.words.Command;
+import kontor.sdk.words.Verb;
 
 /** Finds the records that methods hand on as a whole, so that reflection may read every component. */
 final class RecordFlow implements Operands.Interpreter {
@@ -24,8 +28,11 @@ final class RecordFlow implements Operands.Interpreter {
 
     /** These pass their arguments to the rule's own code, or return them. */
     private static final Pattern PASSING = Pattern.compile(
-            "java/util/(Objects\\.(requireNonNull|isNull|nonNull)|Optional\\.|function/).*"
+            "java/util/(Objects\\.(requireNonNull|isNull|nonNull)|Optional\\.(?!equals|toString|hashCode)|function/).*"
                     + "|java/util/.*\\.(of|asList)|kotlin/jvm/internal/Intrinsics\\.check.*|kontor/sdk/Do\\.(all|first)");
+
+    private static final Pattern REFLECTING =
+            Pattern.compile("toString|valueOf|equals|hashCode|distinct|contains|indexOf");
 
     private static final String MAIL = "kontor/sdk/builtin/Email$Mail";
 
@@ -36,13 +43,18 @@ final class RecordFlow implements Operands.Interpreter {
     final Set<String> templates = new HashSet<>();
 
     private final ClassIndex classes;
+    private final Wires wires;
     private final UnaryOperator<String> recordOfWords;
+
+    /** The classes in the containers that each method is given. The descriptor of a lambda has no type arguments. */
+    private final Map<MethodKey, Set<String>> passed = new HashMap<>();
 
     /** A value that is, or contains, objects of these classes. */
     private record Holds(Set<String> classes) {}
 
     /** Takes a function that replaces the class of a noun's words with that of its record. */
-    RecordFlow(ClassIndex classes, UnaryOperator<String> recordOfWords) {
+    RecordFlow(ClassIndex classes, Wires wires, UnaryOperator<String> recordOfWords) {
+        this.wires = wires;
         this.classes = classes;
         this.recordOfWords = recordOfWords;
     }
@@ -54,8 +66,13 @@ final class RecordFlow implements Operands.Interpreter {
             parameters.put(slot++, new Holds(Set.of(method.key().owner())));
         }
         for (var type : method.model().methodTypeSymbol().parameterList()) {
+            var holds = named(isContainer(type.descriptorString()) ? signature(method) : type.descriptorString());
             parameters.put(
-                    slot, named(isContainer(type.descriptorString()) ? signature(method) : type.descriptorString()));
+                    slot,
+                    isContainer(type.descriptorString())
+                            ? new Holds(
+                                    classesIn(List.of(holds, new Holds(passed.getOrDefault(method.key(), Set.of())))))
+                            : holds);
             slot += TypeKind.from(type).slotSize();
         }
         method.model().code().ifPresent(code -> Operands.follow(code, this, parameters));
@@ -102,12 +119,18 @@ final class RecordFlow implements Operands.Interpreter {
 
     @Override
     public Object field(FieldInstruction load) {
-        return named(load.type().stringValue());
+        // The result of next or send has no cast if it is passed on as an Object.
+        return named(
+                switch (wires.word(load)) {
+                    case Command<?, ?> command -> command.reply().descriptorString();
+                    case Verb<?> verb -> verb.payload().descriptorString();
+                    case null, default -> load.type().stringValue();
+                });
     }
 
     @Override
     public Object constant(ConstantInstruction load) {
-        return load.constantValue();
+        return load.constantValue() instanceof ClassDesc type ? named(type.descriptorString()) : load.constantValue();
     }
 
     @Override
@@ -120,7 +143,10 @@ final class RecordFlow implements Operands.Interpreter {
         if (call.name().stringValue().matches("makeConcat.*|toString|equals|hashCode")) {
             whole.addAll(classesIn(captured));
         }
-        return Operands.UNKNOWN;
+        var handles = MethodKey.handles(call);
+        handles.forEach(
+                body -> passed.computeIfAbsent(body, _ -> new HashSet<>()).addAll(classesIn(captured)));
+        return handles.isEmpty() ? Operands.UNKNOWN : handles.getFirst();
     }
 
     @Override
@@ -143,10 +169,16 @@ final class RecordFlow implements Operands.Interpreter {
         return keepsElements ? new Holds(classesIn(arguments)) : resultOf(target.descriptor());
     }
 
+    private static boolean reflects(MethodKey method) {
+        return !method.owner().startsWith("kontor/sdk/")
+                && REFLECTING.matcher(method.name()).matches();
+    }
+
     private void handOn(InvokeInstruction call, List<Object> arguments, boolean isOwn) {
         var types = call.typeSymbol().parameterList();
         int receivers = arguments.size() - types.size();
-        if (!isOwn && call.name().stringValue().matches("toString|equals|hashCode")) {
+        if ((!isOwn && reflects(MethodKey.of(call)))
+                || arguments.stream().anyMatch(one -> one instanceof MethodKey function && reflects(function))) {
             whole.addAll(classesIn(arguments));
         }
         for (int i = 0; i < types.size(); i++) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param mailed the records that it gives to templates
  * @param templateWords the words of these templates
  * @param stored the records of the nouns whose rows it may read or write
+ * @param changed the fields for which it makes changes, as {@code Loan.rate}
  */
 @ApiStatus.Internal
 public record DataUse(
@@ -26,10 +27,11 @@ public record DataUse(
         Set<String> whole,
         Set<String> mailed,
         Set<String> templateWords,
-        Set<String> stored) {
+        Set<String> stored,
+        Set<String> changed) {
     /** That of a built-in rule, and of a model that was built without class files. */
     public static final DataUse NONE =
-            new DataUse(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
+            new DataUse(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
     /** A component at a dotted path, which passes through lists and maps. One that is not read is only written or compared in the store. */
     public record Component(String path, Shape.Struct owner, FieldShape field, boolean isRead) {}

@@ -1,8 +1,12 @@
 package kontor.kernel.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,8 @@ public final class InventedValues {
         ABSENT,
         /** The value is null, and the component is required. */
         NULL,
+        /** The data has the 0, false or null of a row from before its migration, which computes something else. */
+        UNFILLED,
         /** The component's type cannot hold the value. */
         ALTERED
     }
@@ -28,6 +34,7 @@ public final class InventedValues {
             var name = "'" + component.path() + "', which the code reads";
             return switch (kind) {
                 case ABSENT -> "has no " + name;
+                case UNFILLED -> "was recorded before the migration of " + name;
                 case NULL -> "has null for " + name;
                 case ALTERED ->
                     "has a value for " + name + " as "
@@ -40,16 +47,18 @@ public final class InventedValues {
     public static Stream<Finding> in(Shape shape, JsonNode data, List<DataUse.Component> used) {
         return used.stream()
                 .filter(component -> component.isRead() && !component.field().secret())
-                .flatMap(component -> valuesAt(shape, data, component.path())
-                        .flatMap(value -> Stream.ofNullable(kindOf(component, value)))
+                .flatMap(component -> recordsAt(shape, data, component.path())
+                        .flatMap(record -> Stream.ofNullable(kindOf(component, record)))
                         .map(kind -> new Finding(component, kind)));
     }
 
-    private static Stream<JsonNode> valuesAt(Shape shape, JsonNode data, String path) {
+    private static Stream<JsonNode> recordsAt(Shape shape, JsonNode data, String path) {
         var names = path.split("\\.", 2);
-        var values = elements(shape, data).filter(JsonNode::isObject).map(record -> record.path(names[0]));
+        var records = elements(shape, data).filter(JsonNode::isObject);
         var inner = Objects.requireNonNull(DataUse.fieldAt(shape, names[0])).shape();
-        return names.length == 1 ? values : values.flatMap(value -> valuesAt(inner, value, names[1]));
+        return names.length == 1
+                ? records
+                : records.flatMap(record -> recordsAt(inner, record.path(names[0]), names[1]));
     }
 
     private static Stream<JsonNode> elements(Shape shape, JsonNode value) {
@@ -60,17 +69,34 @@ public final class InventedValues {
         };
     }
 
-    private static @Nullable Kind kindOf(DataUse.Component component, JsonNode value) {
+    private static @Nullable Kind kindOf(DataUse.Component component, JsonNode record) {
         var field = component.field();
+        var value = record.path(field.name());
         if (value.isMissingNode()) {
             return Kind.ABSENT;
+        }
+        var migration = FieldMigration.of(field);
+        if (migration != null && Equivalence.test(value, Misfits.zero(component.owner(), field))) {
+            var filled = migration.supply(
+                    component.owner(), record.<ObjectNode>deepCopy().without(field.name()));
+            return Equivalence.test(value, filled.path(field.name())) ? null : Kind.UNFILLED;
         }
         if (value.isNull()) {
             return field.required() && !component.owner().isPersonal(field) ? Kind.NULL : null;
         }
-        return elements(field.shape(), value).allMatch(one -> holds(DataUse.element(field.shape()), one))
+        return isKeptBy(component.owner().declaredType(field), value)
+                        && elements(field.shape(), value).allMatch(one -> holds(DataUse.element(field.shape()), one))
                 ? null
                 : Kind.ALTERED;
+    }
+
+    // A float has the shape of a double, and a set that of a list.
+    private static boolean isKeptBy(@Nullable Type declared, JsonNode value) {
+        if (value.isNumber() && (float.class.equals(declared) || Float.class.equals(declared))) {
+            return Equivalence.test(value, Json.of(value.floatValue()));
+        }
+        return !(declared instanceof ParameterizedType generic && Set.class.equals(generic.getRawType()))
+                || value.valueStream().distinct().count() == value.size();
     }
 
     // Any other value that does not fit cannot be read at all.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.model.Shape.FieldShape;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Finds the places where stored JSON does not fit the current shape. Unlike {@link Fit}, it checks only whether a rule
@@ -93,7 +94,7 @@ public final class Misfits {
                         Kind.MISSING,
                         Shape.Fill.REMOVED.equals(field.evolution().fill())
                                 ? "has no value, and its migration is gone: keep the migration"
-                                : "has no value, and its migration cannot compute one: correct the migration"));
+                                : "has no value, and its migration throws for it or lacks an input"));
             } else if (field.required()) {
                 found.add(
                         isPrimitive(shape, field)
@@ -122,7 +123,9 @@ public final class Misfits {
         return field.evolution().fill() == null || shape.isPersonal(field) ? zero(shape, field) : Json.of(null);
     }
 
-    static JsonNode zero(Shape.Struct shape, FieldShape field) {
+    /** Returns 0 or false for a primitive, and null for any other field. */
+    @ApiStatus.Internal
+    public static JsonNode zero(Shape.Struct shape, FieldShape field) {
         if (!field.required() || !isPrimitive(shape, field)) {
             return Json.of(null);
         }

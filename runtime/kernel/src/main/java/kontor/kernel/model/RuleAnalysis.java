@@ -1,6 +1,8 @@
 package kontor.kernel.model;
 
+import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Optional;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,16 @@ public interface RuleAnalysis {
         return null;
     }
 
-    /** Returns a hash of each body that a rule has for steps of this name, in the order of its code. */
-    default List<String> bodiesOf(String rule, String step) {
+    /** The code of a lambda, with the fields from whose lists and arrays it may pick an element. */
+    record Lambda(Sketch sketch, List<Field> tables) {}
+
+    /** Returns the code of a business's lambda or anonymous class; empty if it cannot be found. */
+    default Optional<Lambda> codeOf(Object lambda) {
+        return Optional.empty();
+    }
+
+    /** Returns the bodies that a rule has for steps of this name. Its other lambdas have the empty name. */
+    default List<Sketch> bodiesOf(String rule, String step) {
         return List.of();
     }
 }

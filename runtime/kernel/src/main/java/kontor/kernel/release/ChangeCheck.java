@@ -114,6 +114,7 @@ public final class ChangeCheck {
             report.runs().add(check.runs());
         }
         report.waits().addAll(check.waits());
+        report.data().addAll(check.stale());
         report.notes().addAll(doubtful.lines());
         if (open > most) {
             report.notes()

@@ -54,6 +54,11 @@ public record Manifest(
         List<Opening> openings,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, List<String>> waits) {
+    /** Among the uses of a rule, the key of the fields that it changes, and the suffix of a command's reply. */
+    static final String CHANGED = "changed fields";
+
+    static final String REPLY = " (reply)";
+
     /** A manifest that does not say which rule waits for what. */
     public Manifest(
             Map<String, Map<String, String>> nouns,
@@ -193,13 +198,14 @@ public record Manifest(
                                 rule.fingerprint(),
                                 List.copyOf(code.words(rule)),
                                 Rule.collectsOf(rule),
-                                usesOf(rule, model)));
+                                usesOf(rule, code)));
             }
         }
         return manifest;
     }
 
-    private static Map<String, Map<String, String>> usesOf(RuleModel rule, Model model) {
+    private static Map<String, Map<String, String>> usesOf(RuleModel rule, BusinessCode code) {
+        var model = code.model();
         var use = model.analysis().dataOf(rule.name());
         var uses = new TreeMap<String, Map<String, String>>();
         BiConsumer<String, DataUse.Component> add =
@@ -213,6 +219,15 @@ public record Manifest(
                         .forEach(component -> add.accept(type, component));
             }
         }
+        for (var word : code.words(rule)) {
+            var command = model.verb(word);
+            if (command != null && command.reply() != null) {
+                use.in(command.reply()).forEach(component -> add.accept(word + REPLY, component));
+            }
+        }
+        use.changed()
+                .forEach(field ->
+                        uses.computeIfAbsent(CHANGED, _ -> new TreeMap<>()).put(field, ""));
         return uses;
     }
 

@@ -10,8 +10,10 @@ import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Fills;
 import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Erased;
 import kontor.kernel.model.FieldMigration;
+import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
@@ -58,8 +60,14 @@ final class MigrationCheck {
 
     // Once the migration has been deployed, only the history tells whether the null of an optional field was written.
     private boolean isDue(JsonNode stored, FieldShape field) {
-        return field.names().stream().noneMatch(stored::hasNonNull)
-                && (field.required() || catalog.lastMigration(noun, field) < 0);
+        boolean isFirst = catalog.lastMigration(noun, field) < 0;
+        // A primitive that was added without a migration has been filled with 0 or false.
+        return field.names().stream()
+                        .map(stored::path)
+                        .allMatch(value -> value.isMissingNode()
+                                || value.isNull()
+                                || (isFirst && Equivalence.test(value, Misfits.zero(noun.shape(), field))))
+                && (field.required() || isFirst);
     }
 
     private void requireUnique(ObjectNode row) {

@@ -31,6 +31,7 @@ final class RunsCheck {
     private final Set<String> blocking = new LinkedHashSet<>();
     private final Set<String> staying = new LinkedHashSet<>();
     private final Map<Map.Entry<String, String>, Long> futileWaits = new LinkedHashMap<>();
+    private final Set<String> stale = new LinkedHashSet<>();
     private long moves;
     private long stays;
     private long blocked;
@@ -52,6 +53,8 @@ final class RunsCheck {
         var ownObstacle = ownCodeObstacle(open.run());
         if (ownObstacle == null) {
             stays++;
+            stale.addAll(UsedComponents.staleFills(
+                    store.manifest(model.releaseOf(open.run())), described(open.run()), model));
             staying.add(obstacle.get());
         } else {
             blocked++;
@@ -86,7 +89,7 @@ final class RunsCheck {
             return Resumption.notKept(run);
         }
         var own = store.manifest(model.releaseOf(run));
-        var described = Objects.requireNonNull(own.rules().get(kept.name()));
+        var described = described(run);
         for (var word : described.words()) {
             if (own.nouns().containsKey(word) && model.noun(word) == null) {
                 return "its own code uses the noun " + word + ", which is gone";
@@ -99,14 +102,32 @@ final class RunsCheck {
             var sent = own.verbs().get(word);
             var missing = verb == null || sent == null || own.awaited().contains(word)
                     ? List.of()
-                    : newlyRequired(verb.shape(), sent).stream()
-                            .filter(name -> FieldMigration.of(verb.shape().field(name)) == null)
-                            .toList();
+                    : newlyRequired(verb.shape(), sent);
             if (!missing.isEmpty()) {
                 return "its own code sends " + word + " without " + missing.getFirst() + ", which has no @Default";
             }
         }
         return UsedComponents.obstacle(own, described, model);
+    }
+
+    private Manifest.Rule described(RunRecord run) {
+        return Objects.requireNonNull(store.manifest(model.releaseOf(run))
+                .rules()
+                .get(Objects.requireNonNull(model.keptRuleOf(run)).name()));
+    }
+
+    /** Returns the migrated fields that staying runs could leave behind, as objections that {@code --dropping} accepts. */
+    List<ChangeReport.Data> stale() {
+        return stale.stream()
+                .map(field -> field.split("\\.", 2))
+                .map(field -> new ChangeReport.Data(
+                        field[0],
+                        field[1],
+                        "is computed once, and the runs of " + rule
+                                + " that stay may change its input afterwards: let them end, or move them with retry --newest",
+                        stays,
+                        false))
+                .toList();
     }
 
     long counted() {
@@ -134,7 +155,7 @@ final class RunsCheck {
                 .toList();
         return Misfits.of(record, Json.object()).stream()
                 .map(Misfits.Misfit::path)
-                .filter(name -> !had.contains(name))
+                .filter(name -> !had.contains(name) && FieldMigration.of(record.field(name)) == null)
                 .toList();
     }
 }

@@ -1,14 +1,17 @@
 package kontor.kernel.release;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kontor.kernel.model.DataUse;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,27 @@ final class UsedComponents {
         return null;
     }
 
+    /** Returns the fields, as {@code Noun.field}, that the rule does not know, and whose migrations read a field that it changes. */
+    static List<String> staleFills(Manifest own, Manifest.Rule rule, Model model) {
+        var stale = new ArrayList<String>();
+        var changed =
+                rule.uses() == null ? Map.<String, String>of() : rule.uses().getOrDefault(Manifest.CHANGED, Map.of());
+        for (var noun : model.nouns()) {
+            var known = Manifest.under(noun.names(), own.nouns());
+            for (var migration : FieldMigration.all(noun.shape())) {
+                if (known != null
+                        && Manifest.under(migration.in(noun.shape()).names(), known) == null
+                        && changed.keySet().stream()
+                                .map(field -> field.split("\\.", 2))
+                                .anyMatch(field -> noun.names().contains(field[0])
+                                        && migration.reads().contains(Translation.path(noun.shape(), field[1])))) {
+                    stale.add(noun.name() + "." + migration.field());
+                }
+            }
+        }
+        return stale;
+    }
+
     // The manifests of earlier versions only say which words a rule names.
     private static Map<String, Map<String, String>> allOf(Manifest own, Manifest.Rule rule) {
         var all = new TreeMap<>(own.verbs());
@@ -48,6 +72,10 @@ final class UsedComponents {
     }
 
     private static @Nullable Shape shapeOf(String word, Model model) {
+        if (word.endsWith(Manifest.REPLY)) {
+            var command = model.verb(word.replace(Manifest.REPLY, ""));
+            return command == null ? null : command.reply();
+        }
         if (model.noun(word) instanceof NounModel noun) {
             return noun.shape();
         }

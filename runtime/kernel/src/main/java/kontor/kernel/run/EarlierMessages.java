@@ -56,11 +56,13 @@ final class EarlierMessages {
         if (Triggers.isOnDemand(model, verb) && waits.stream().allMatch(types -> Collections.disjoint(types, names))) {
             return Optional.of("which was not stored while no code waited for it");
         }
-        return model
-                .analysis()
-                .dataOf(Objects.requireNonNull(model.rule(run.rule())).name())
-                .in(verb.shape())
-                .stream()
+        var use = model.analysis()
+                .dataOf(Objects.requireNonNull(model.rule(run.rule())).name());
+        // A condition applies to any payload that has a field of its name.
+        var compared = verb.shape().fields().stream()
+                .filter(field -> use.named().stream().anyMatch(word -> word.endsWith("." + field.name())))
+                .map(field -> new DataUse.Component(field.name(), verb.shape(), field, true));
+        return Stream.concat(use.in(verb.shape()).stream(), compared)
                 .filter(component -> component.isRead() && isNew(component, fields))
                 .findFirst()
                 .map(component ->

@@ -3,14 +3,17 @@ package kontor.kernel.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.model.Sketch;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +21,18 @@ import org.jspecify.annotations.Nullable;
  * Digests of the values that the body of a step, or of its branches or rows, captures. They tell whether other code means the same by a step of this name.
  *
  * @param drawn how many ids and generators the run had drawn
- * @param bodies the {@linkplain kontor.kernel.model.RuleAnalysis#bodiesOf bodies} that the rule has for this name
+ * @param sites how many bodies the rule has for steps of this name
+ * @param code the body, and the lambdas that it captures
  * @param values for each captured value, the digests of its parts by a hash of their paths
+ * @param rivals for each of those lambdas, the others that could be in its place; not recorded
  */
 @ApiStatus.Internal
-public record StepArguments(int drawn, List<String> bodies, List<Map<String, String>> values) {
+public record StepArguments(
+        int drawn,
+        int sites,
+        List<Sketch> code,
+        List<Map<String, String>> values,
+        Function<Sketch, List<Sketch>> rivals) {
     /** The member of a step's request that holds them. */
     public static final String MEMBER = "kontor:arguments";
 
@@ -41,15 +51,21 @@ public record StepArguments(int drawn, List<String> bodies, List<Map<String, Str
     /** Returns those of a step, or null if it was recorded without them. */
     public static @Nullable StepArguments of(StepRecord step) {
         var parts = step.request().path(MEMBER).asText().split(";", -1);
-        if (parts.length != 3) {
+        if (parts.length != 4) {
             return null;
         }
-        var values = split(parts[2], " ")
+        var values = split(parts[3], " ")
                 .map(value -> split(value, ",")
                         .map(part -> part.split("=", 2))
                         .collect(Collectors.toMap(part -> part[0], part -> part[1])));
         return new StepArguments(
-                Integer.parseInt(parts[0]), split(parts[1], ",").toList(), values.toList());
+                Integer.parseInt(parts[0]),
+                Integer.parseInt(parts[1]),
+                split(parts[2], ",")
+                        .map(one -> new Sketch(Long.parseUnsignedLong(one, 16)))
+                        .toList(),
+                values.toList(),
+                _ -> List.of());
     }
 
     private static Stream<String> split(String text, String separator) {
@@ -73,12 +89,17 @@ public record StepArguments(int drawn, List<String> bodies, List<Map<String, Str
             value.forEach((path, digest) -> parts.add(path + "=" + digest));
             all.add(parts.toString());
         }
-        return drawn + ";" + String.join(",", bodies) + ";" + all;
+        var sketches = new StringJoiner(",");
+        code.forEach(one -> sketches.add(Long.toHexString(one.bits())));
+        return drawn + ";" + sites + ";" + sketches + ";" + all;
     }
 
     /** Whether no earlier code can have meant another step. */
     public boolean areTrivial() {
-        return values.isEmpty() && bodies.size() <= 1;
+        return values.isEmpty()
+                && sites <= 1
+                && code.size() <= 1
+                && code.stream().allMatch(one -> rivals.apply(one).isEmpty());
     }
 
     /** Describes how the arguments of other code differ; null if they are these, or some more or fewer. */
@@ -86,8 +107,12 @@ public record StepArguments(int drawn, List<String> bodies, List<Map<String, Str
         if (Stream.concat(values.stream(), other.values.stream()).anyMatch(value -> value.containsKey(OPAQUE))) {
             return "and its body uses a value that cannot be compared, such as a stream or a prepared request";
         }
-        if (hasMovedBody(other.bodies)) {
-            return "now the steps of this name are in another order";
+        if (hasOtherBody(other) || other.hasOtherBody(this)) {
+            return "now another step of this name may be in its place";
+        }
+        if (code.stream().anyMatch(one -> one.picksByIndex() && other.lacks(one))
+                && values.stream().anyMatch(value -> value.containsKey(NUMBER))) {
+            return "and its edited body may pick another element for the same index";
         }
         var gone = new ArrayList<Map<String, String>>();
         var added = new ArrayList<>(other.values);
@@ -106,16 +131,30 @@ public record StepArguments(int drawn, List<String> bodies, List<Map<String, Str
             }
         }
         added.removeIf(Map::isEmpty);
-        // After one more newId(), an added variable has the value that a kept one had.
+        // After one more newId(), an added variable has the value that a kept one had. So it may where a loop has
+        // replaced several steps.
         boolean isSame = (gone.isEmpty() && added.isEmpty())
-                || (drawn == other.drawn && (arePartsOf(gone, added) || arePartsOf(added, gone)));
+                || (drawn == other.drawn
+                        && sites == other.sites
+                        && (arePartsOf(gone, added) || arePartsOf(added, gone)));
         return isSame ? null : "now its body uses other values";
     }
 
-    private boolean hasMovedBody(List<String> others) {
-        return IntStream.range(0, Math.min(bodies.size(), others.size()))
-                .anyMatch(i -> !bodies.get(i).equals(others.get(i))
-                        && (others.contains(bodies.get(i)) || bodies.contains(others.get(i))));
+    private boolean lacks(Sketch lambda) {
+        return !code.isEmpty() && !code.contains(lambda);
+    }
+
+    /** Whether the other code's step lacks a lambda, and this cannot be explained by an edit of it. */
+    private boolean hasOtherBody(StepArguments other) {
+        return code.stream()
+                .filter(other::lacks)
+                .anyMatch(lost -> sites != other.sites
+                        || other.code.stream()
+                                .filter(this::lacks)
+                                .max(Comparator.comparingDouble(lost::likeness))
+                                .filter(heir -> other.rivals.apply(heir).stream()
+                                        .anyMatch(rival -> lost.likeness(rival) >= lost.likeness(heir)))
+                                .isPresent());
     }
 
     // A record may have gained, lost or renamed components. If it has both gained and lost some, only its id says that

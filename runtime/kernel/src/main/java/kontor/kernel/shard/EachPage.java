@@ -144,7 +144,8 @@ public record EachPage(
     }
 
     /** Whether a message starts runs that are compensated together with their parent. */
-    static boolean isJoint(Message message) {
+    @ApiStatus.Internal
+    public static boolean isJoint(Message message) {
         return message.type().equals(TYPE) && message.data().path("joint").asBoolean();
     }
 

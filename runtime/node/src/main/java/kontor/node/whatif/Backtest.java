@@ -104,7 +104,7 @@ public final class Backtest {
             rows.compare(copy, corrections, progress);
             fence.stopped().forEach(call -> notes.add(call + " is called outside a step, and was stopped"));
             notes.addAll(findings.gaps.notes());
-            notCompared.addAll(findings.notCompared());
+            notCompared.addAll(findings.notCompared(until));
             return new BacktestReport(
                     start,
                     end,

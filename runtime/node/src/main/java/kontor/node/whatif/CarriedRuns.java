@@ -84,7 +84,14 @@ final class CarriedRuns {
     private boolean fits(OpenRun open, Map<String, Boolean> verdicts) {
         if (open.run().row() != null) {
             var parent = recorded.get(EachPage.parentOf(open.run()));
-            return parent != null && fits(parent, verdicts);
+            boolean fits = parent != null && fits(parent, verdicts);
+            if (fits
+                    && at != null
+                    && verdicts.putIfAbsent(open.run().id(), true) == null
+                    && !canContinue(rewound(open))) {
+                forced.add(open);
+            }
+            return fits;
         }
         return verdicts.computeIfAbsent(open.run().id(), _ -> {
             if (canContinue(rewound(open))) {

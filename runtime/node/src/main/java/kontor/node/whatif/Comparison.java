@@ -3,10 +3,12 @@ package kontor.node.whatif;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Consumer;
 import kontor.kernel.guard.Fence;
 import kontor.kernel.message.Message;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the recorded twin of each run of a backtest, and follows the edit from run to run. */
 final class Comparison implements Copy.Script {
     final Model model;
+    private final Set<String> forced = new HashSet<>();
     final Findings findings;
     final Fence fence;
     final Map<String, String> outsideReads;
@@ -119,6 +122,7 @@ final class Comparison implements Copy.Script {
 
     /** Notes a run that is played although the code differs in its steps before the period. */
     void force(OpenRun open) {
+        forced.add(open.run().id());
         findings.gaps.add(
                 open.run().rule(),
                 "already differ before the period, which is not compared. They are played with the new code,"
@@ -188,9 +192,14 @@ final class Comparison implements Copy.Script {
         }
     }
 
+    // Its earlier steps have the old values, so a row that it writes may be right under neither release.
+    private boolean isForced(RunRecord run) {
+        return forced.contains(run.id());
+    }
+
     private Trace follow(RunRecord run, Message message, @Nullable OpenRun twin, Standing standing) {
         runs++;
-        var trace = new Trace(this, run, rules.of(run, message), twin, standing);
+        var trace = new Trace(this, run, rules.of(run, message), twin, isForced(run) ? standing.guessed() : standing);
         traces.put(run.id(), trace);
         if (twin != null) {
             noteErasure(twin);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,8 +13,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.shard.EachPage;
 import kontor.node.whatif.BacktestReport.Difference;
 import kontor.node.whatif.BacktestReport.Example;
@@ -37,14 +40,15 @@ final class Findings {
     private final Map<String, NotReproduced> notReproduced = new TreeMap<>();
     private final Set<String> rewritten = new HashSet<>();
     private final Set<String> notCompared = new TreeSet<>();
+    private final Map<String, Instant> pending = new HashMap<>();
     long assumed;
     final Gaps gaps = new Gaps();
 
     /** The nouns and the types of messages whose contents or answers may rest on an assumed answer. */
     private final Set<String> guessed = new HashSet<>();
 
-    /** The rule that has first written an entity differently, and when. */
-    record Reach(String rule, Instant at) {}
+    /** The rule that has first written an entity differently, when, and whether it may have created it. */
+    record Reach(String rule, Instant at, boolean creates) {}
 
     private static final class Group {
         final String rule;
@@ -71,9 +75,15 @@ final class Findings {
                     if (isGuess) {
                         guessed(row);
                     }
-                    reached.putIfAbsent(row, new Reach(rule, at));
+                    reached.putIfAbsent(
+                            row,
+                            new Reach(
+                                    rule,
+                                    at,
+                                    was == null && (step.kind() == StepKind.CREATE || step.kind() == StepKind.UPSERT)));
                     nouns.add(row.noun());
                 });
+        Stream.of(was, wouldBe).filter(Objects::nonNull).forEach(one -> notePending(rule, one));
         if (step.sends()) {
             sent.add(step.target());
             if (isGuess) {
@@ -81,6 +91,20 @@ final class Findings {
             }
         } else if (step.isMail() || step.isCall()) {
             add(rule, step.isMail() ? Kind.MAIL : Kind.CALL, at, new Example(step.title(), shown(was), shown(wouldBe)));
+        }
+    }
+
+    private void notePending(String rule, Step step) {
+        var request = step.request();
+        boolean isDelayed = step.kind() == StepKind.SEND
+                && request.size() == 2
+                && request.path("data").isObject();
+        var due = request.path(isDelayed ? "at" : "until").asText();
+        if ((isDelayed || step.waits()) && due.matches("\\d{4}-.*T.*Z")) {
+            pending.merge(
+                    rule + ": a changed " + step.title() + ", which is due after the period",
+                    Instant.parse(due),
+                    BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
     }
 
@@ -192,10 +216,11 @@ final class Findings {
     }
 
     /** Returns the places where the edit may have an effect that the backtest cannot see. */
-    Set<String> notCompared() {
+    Set<String> notCompared(Instant until) {
         var edited = new HashSet<>(rewritten);
         reached.values().forEach(reach -> edited.add(reach.rule()));
         var all = new TreeSet<>(notCompared);
+        pending.entrySet().stream().filter(one -> one.getValue().isAfter(until)).forEach(one -> all.add(one.getKey()));
         notReproduced.values().stream()
                 .filter(one -> edited.contains(one.rule()) || !Reason.OF_PRODUCTION.contains(one.reason()))
                 .forEach(one ->

@@ -106,7 +106,7 @@ final class RowComparison {
                     row.id(),
                     after == null ? null : wouldBe.state(),
                     names,
-                    caveat(noun, row, reach.at()),
+                    caveat(noun, row, reach),
                     was.version()));
         }
     }
@@ -137,7 +137,7 @@ final class RowComparison {
                 .orElse(null);
     }
 
-    private Correction.Caveat caveat(NounModel noun, Row row, Instant reached) {
+    private Correction.Caveat caveat(NounModel noun, Row row, Findings.Reach reached) {
         if (findings.isMadeUp(row)) {
             return Correction.Caveat.ASSUMED;
         }
@@ -152,12 +152,14 @@ final class RowComparison {
                         event -> findings.erased().contains(event.key().run()));
     }
 
-    private boolean isTouched(NounModel noun, String id, Instant reached) {
+    private boolean isTouched(NounModel noun, String id, Findings.Reach reached) {
         return hasEvent(
                 noun,
                 id,
                 event -> !event.time().isBefore(until)
-                        || (isByHand(event) && !event.time().isBefore(reached)));
+                        || (isByHand(event)
+                                && (reached.creates() || event.kind() != EntityEvent.Kind.CREATED)
+                                && !event.time().isBefore(reached.at())));
     }
 
     private boolean hasEvent(NounModel noun, String id, Predicate<EntityEvent> test) {
@@ -172,9 +174,7 @@ final class RowComparison {
     }
 
     private static boolean isByHand(EntityEvent event) {
-        return event.kind() != EntityEvent.Kind.CREATED
-                && event.cause() != null
-                && WriteRule.NAME.equals(event.cause().rule());
+        return event.cause() != null && WriteRule.NAME.equals(event.cause().rule());
     }
 
     List<BacktestReport.Sum> sums() {

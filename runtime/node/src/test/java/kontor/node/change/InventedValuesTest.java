@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No run reads a 0 or null for a component that its data lacks, or a number that its type has cut. */
 final class InventedValuesTest {
     private static final String LOAN = """
-            @Noun public record Loan(String id, [[int|BigDecimal]] rate, [[int|@Nullable Integer]] months, List<Part> parts,
+            @Noun public record Loan(String id, [[int|BigDecimal]] rate, [[int|@Nullable Integer]] months, List<Part> parts, Limit limit,
                     [[long cents|int points, @Nullable String town, @Default("de") String language]]) implements Bank.Priced {
+                public record Limit(int total[[|, int cap]]) { [[|public Limit { total = Math.min(total, cap); }]] }
                 public record Part(String name[[|, int fee]]) {}
                 @Verb public record Paid(String id[[|, int tip]]) {}
                 public int price() { return [[0|points]]; }
@@ -46,6 +47,9 @@ final class InventedValuesTest {
             stored: nap(); [[|db.upsert($.Loan, loan);]]
             printed: nap(); note("x", loan.id().isEmpty() ? "" : "is " + loan);
             printedParts: nap(); note("x", loan.parts());
+            listInStep: var all = db.list($.Loan, where()); nap(); step("log", String.class, key -> all.toString());
+            compared: var before = db.find($.Loan, "l"); nap(); before.equals(Optional.empty());
+            constructor: nap(); loan.limit().total();
             mailed: nap(); send($.Email.send, Mail.to("a@example.com", "points", loan));
             result: var score = step("score", Score.class, key -> new Score(1[[|, "bureau"]])); nap(); [[|note("x", score.source());]]
             """;
@@ -73,6 +77,7 @@ final class InventedValuesTest {
             replacesParts: stay(); [[db.atomically(tx -> tx.update($.Loan, "l", $.Loan.parts.to(List.of(new Loan.Part("b")))));|]]
             forcedZero: nap(); [[|loan.points();]]
             forcedNull: nap(); [[|loan.town();]]
+            earlyObject: nap(); note("x", next($.Loan.paid, about("l"), days(1)));
             earlyUpdate: nap(); [[|next($.Loan.updated, about("l"), days(1));]]
             earlyEvent: nap(); next($.Loan.paid, about("l"), days(1)).orElseThrow()[[|.tip()]];
             """;
@@ -96,7 +101,7 @@ final class InventedValuesTest {
                 MEMBERS,
                 rules,
                 templates,
-                "{'id':'l','rate':12,'months':6,'parts':[{'name':'a'}],'cents':100}");
+                "{'id':'l','rate':12,'months':6,'parts':[{'name':'a'}],'cents':100,'limit':{'total':50}}");
         bank.operator().send("Loan.paid", "{'id':'l'}");
         predicted = bank.deploy(2);
         bank.operator().write("PATCH", "/db/Loan/l", "{'rate':7.9,'months':null,'parts':[{'name':'a','fee':9}]}");
@@ -177,7 +182,7 @@ final class InventedValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"earlyEvent, reads its 'tip'", "earlyUpdate, was not stored"})
+    @CsvSource({"earlyEvent, reads its 'tip'", "earlyObject, reads its 'tip'", "earlyUpdate, was not stored"})
     void aRunStaysIfAMessageThatItWillWaitForMayBeIncompleteOrMissing(String rule, String reason) {
         assertThat(predicted.get(rule).reason()).contains(reason);
         bank.end(rule);

@@ -33,6 +33,9 @@ final class StepArgumentsTest {
             static List<String> sellers(Loan loan) { return loan.sellers()[[|.reversed()]]; }
             static void use(String text) {}
             static void wrapped(String name, Runnable work) { step(name, key -> work.run()); }
+            sealed interface Entry { record Debit(int cents) implements Entry {} record Credit(int cents) implements Entry {} }
+            static final List<String> TOWNS = List.of("Ulm", "Bonn")[[|.reversed()]];
+            static void via(Runnable work) { step("pay", key -> work.run()); }
             static void west() { step("pay", key -> use("west")); }
             static void north() { step("pay", key -> use("north")); }
             """;
@@ -56,6 +59,14 @@ final class StepArgumentsTest {
             race: var one = sellers(loan).get(0); first(List.of(1), String.class, _ -> one); nap();
             rows: var one = sellers(loan).get(0); each($.Loan, row -> step("pay", key -> use(one))); nap();
             twinBranches: all(List.of(1), atOnce(1), _ -> [[west|north]]()); nap(); all(List.of(1), atOnce(1), _ -> [[north|west]]());
+            variant: for (var one : List.of(new Entry.Debit(5), new Entry.Credit(5))[[|.reversed()]]) { step("book", key -> use("" + one)); nap(); }
+            rolledUp: [[west(); nap(); north();|for (var one : sellers(loan)) { step("pay", key -> use(one)); nap(); }]]
+            unnamed: via(() -> use("[[west|north]]")); nap(); via(() -> use("[[north|west]]"));
+            editedTwins: step("pay", key -> use("[[west|to north]]")); nap(); step("pay", key -> use("[[north|to west]]"));
+            otherArm: if (loan.sellers().size() > [[1|5]]) west(); else north(); nap();
+            orderedSet: var all = new LinkedHashSet<>(sellers(loan)); step("pay", key -> use(all.getFirst())); nap();
+            table: int i = 0; step("pay", key -> use(TOWNS.get(i))); nap();
+            sortedInside: int i = 0; step("pay", key -> use(loan.sellers()[[|.reversed()]].get(i))); nap();
             iterator: var rest = sellers(loan).iterator(); step("pay", key -> use(rest.next())); nap();
             """;
 
@@ -64,9 +75,9 @@ final class StepArgumentsTest {
             oneMore: var one = loan.sellers().get(0); step("pay", key -> use([[|loan.id() + ]]one)); nap();
             oneFewer: var one = loan.sellers().get(0); step("pay", key -> use([[loan.id() + |]]one)); nap();
             part: var id = loan.id(); step("open", key -> use([[loan.id()|id]])); nap();
-            fixedBody: step("pay", key -> use("[[wset|west]]")); nap(); north();
+            fixedBody: step("pay", key -> use("[[wset|west]] bank")); nap(); north();
             widened: var rate = loan.[[rate|percent]](); var kind = loan.kind(); step("open", key -> use(rate + " " + kind)); nap();
-            set: var all = new LinkedHashSet<>(sellers(loan)); step("open", key -> use("" + all.size())); nap();
+            set: var all = new HashSet<>(sellers(loan)); step("open", key -> use("" + all.size())); nap();
             business: step("open", key -> use("" + loadedAt)); step("call", client::call); step("call", client::call); nap();
             sameBranch: all(List.of(1), atOnce(1), _ -> use(loan.id())); each($.Loan, row -> use(loan.id())); nap();
             laterId: var id = newId(); [[|newId();]] step("reserve", key -> use(id)); nap();

@@ -2,8 +2,6 @@ package kontor.kernel.run.replay;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
-import java.util.Map;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.SecretParts;
@@ -42,8 +40,8 @@ public final class ArgumentCheck {
 
     /** Returns the text to record with a new step, or null for none. */
     public @Nullable String recorded(StepKind kind, String name, Object body) {
-        var values = new CapturedValues(STEP_BUDGET, journal.drawn());
-        var arguments = of(kind, name, values.of(body));
+        var values = new CapturedValues(STEP_BUDGET, journal.drawn(), code.analysis());
+        var arguments = of(kind, name, values, body);
         return hasSeenSecret || (!kind.isOwnCode() && arguments.areTrivial()) || values.budget() < 0
                 ? null
                 : arguments.text();
@@ -52,8 +50,8 @@ public final class ArgumentCheck {
     /** Rejects code on trial whose body for a recorded step has other arguments. */
     public void compare(StepRecord step, Object body) {
         journal.requireArguments(step, () -> {
-            var values = new CapturedValues(trialBudget, journal.drawn());
-            var arguments = of(StepKind.of(step), step.target(), values.of(body));
+            var values = new CapturedValues(trialBudget, journal.drawn(), code.analysis());
+            var arguments = of(StepKind.of(step), step.target(), values, body);
             trialBudget = values.budget();
             return arguments;
         });
@@ -78,11 +76,16 @@ public final class ArgumentCheck {
     }
 
     // The name of an SQL step begins with its data source.
-    private StepArguments of(StepKind kind, String name, List<Map<String, String>> values) {
+    private StepArguments of(StepKind kind, String name, CapturedValues captured, Object body) {
+        var values = captured.of(body);
         var written = kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
+        var named = code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written : kind + "()");
         return new StepArguments(
                 journal.drawn(),
-                code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written : kind + "()"),
-                values);
+                named.size(),
+                captured.code(),
+                values,
+                lambda -> (named.contains(lambda) ? named : code.analysis().bodiesOf(rule.name(), ""))
+                        .stream().filter(other -> !other.equals(lambda)).toList());
     }
 }

@@ -3,14 +3,23 @@ package kontor.kernel.run.replay;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.kernel.model.SecretParts;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
+import kontor.sdk.Was;
+import kontor.sdk.spi.EagerResource;
+import org.jspecify.annotations.Nullable;
 
-/** How the objects of a class are compared when the body of a step captures them. */
-record CapturedClass(Kind kind, List<Field> fields) {
+/**
+ * How the objects of a class are compared when the body of a step captures them.
+ *
+ * @param variant its first name, if its objects may differ from others only in their class
+ */
+record CapturedClass(
+        Kind kind, List<Field> fields, @Nullable String variant) {
     private static final Pattern TOOLS = Pattern.compile(
             "(kontor\\.(sdk|kernel)|org\\.slf4j|ch\\.qos|org\\.apache\\.logging|java\\.util\\.concurrent)\\..*");
 
@@ -21,7 +30,8 @@ record CapturedClass(Kind kind, List<Field> fields) {
                     kindOf(type),
                     fieldsOf(type)
                             .filter(field -> !SecretParts.isSecret(type, field.getName()))
-                            .toList());
+                            .toList(),
+                    variantOf(type));
         }
     };
 
@@ -48,7 +58,7 @@ record CapturedClass(Kind kind, List<Field> fields) {
                 || fieldsOf(type).anyMatch(field -> Rule.class.isAssignableFrom(field.getType()))) {
             return Kind.IGNORED;
         }
-        if (type.isHidden() || type.isAnonymousClass()) {
+        if (type.isHidden() || type.isAnonymousClass() || EagerResource.class.isAssignableFrom(type)) {
             return Kind.FUNCTION;
         }
         if (!type.isRecord() && TOOLS.matcher(type.getName()).matches()) {
@@ -58,6 +68,15 @@ record CapturedClass(Kind kind, List<Field> fields) {
             return overrides(type, "equals") && overrides(type, "toString") ? Kind.PRINTED : Kind.IGNORED;
         }
         return overrides(type, "equals") ? Kind.DATA : Kind.OBJECT;
+    }
+
+    private static @Nullable String variantOf(Class<?> type) {
+        boolean isVariant = fieldsOf(type).findAny().isEmpty()
+                || Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                        .anyMatch(parent -> !parent.getModule().isNamed());
+        var was = type.getAnnotation(Was.class);
+        var name = was == null || was.value().length == 0 ? type.getSimpleName() : was.value()[0];
+        return isVariant ? name.toLowerCase(Locale.ROOT) : null;
     }
 
     private static boolean overrides(Class<?> type, String name) {

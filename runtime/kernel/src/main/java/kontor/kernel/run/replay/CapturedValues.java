@@ -2,6 +2,8 @@ package kontor.kernel.run.replay;
 
 import java.io.InputStream;
 import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -9,16 +11,21 @@ import java.util.Collection;
 import java.util.Currency;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
+import kontor.kernel.model.RuleAnalysis;
+import kontor.kernel.model.Sketch;
 import kontor.kernel.run.StepArguments;
 import kontor.sdk.Ref;
 import kontor.sdk.StoredFile;
@@ -35,18 +42,22 @@ final class CapturedValues {
     private static final int MAX_PATHS = 100;
     private static final long ELEMENT = 1;
     private static final long SIZE = 2;
+    private static final long CLASS = 3;
     private static final long ID = mix(0, "id".hashCode());
 
     private final List<Map<String, String>> values = new ArrayList<>();
     private final Map<Long, Long> sums = new LinkedHashMap<>();
     private final int drawn;
+    private final RuleAnalysis analysis;
+    private final Set<Sketch> code = new LinkedHashSet<>();
     private int budget;
     private int depth;
     private int objectDepth;
     private boolean isOpaque;
 
     /** Takes the most objects to visit, and the number of generators that the run has drawn, which stands for a generator's seed. */
-    CapturedValues(int budget, int drawn) {
+    CapturedValues(int budget, int drawn, RuleAnalysis analysis) {
+        this.analysis = analysis;
         this.budget = budget;
         this.drawn = drawn;
     }
@@ -54,6 +65,11 @@ final class CapturedValues {
     /** Returns the rest of the budget; if it is negative, the result is opaque. */
     int budget() {
         return budget;
+    }
+
+    /** Returns the code of the lambdas that {@link #of} has met. */
+    List<Sketch> code() {
+        return List.copyOf(code);
     }
 
     List<Map<String, String>> of(Object lambda) {
@@ -69,10 +85,8 @@ final class CapturedValues {
 
     private void argument(@Nullable Object value) throws ReflectiveOperationException {
         var type = value == null || value instanceof Enum<?> ? null : CapturedClass.of(value.getClass());
-        if (type != null && type.kind() == CapturedClass.Kind.FUNCTION) {
-            for (var field : type.fields()) {
-                argument(field.get(value));
-            }
+        if (value != null && type != null && type.kind() == CapturedClass.Kind.FUNCTION) {
+            function(value, type);
             return;
         }
         sums.clear();
@@ -84,6 +98,32 @@ final class CapturedValues {
         if (!parts.isEmpty()) {
             values.add(parts);
         }
+    }
+
+    // An index says nothing without the list that it points into.
+    private void function(Object lambda, CapturedClass type) throws ReflectiveOperationException {
+        var tables = noteCode(lambda);
+        var captured = new ArrayList<@Nullable Object>();
+        for (var field : type.fields()) {
+            captured.add(field.get(lambda));
+            argument(captured.getLast());
+        }
+        for (var table : captured.stream().anyMatch(Number.class::isInstance) ? tables : List.<Field>of()) {
+            var owner = captured.stream()
+                    .filter(table.getDeclaringClass()::isInstance)
+                    .findFirst()
+                    .orElse(null);
+            if (owner != null || Modifier.isStatic(table.getModifiers())) {
+                argument(table.get(owner));
+            }
+        }
+    }
+
+    /** Returns the fields from which the lambda may pick an element. */
+    private List<Field> noteCode(Object lambda) {
+        var known = analysis.codeOf(lambda);
+        known.ifPresent(found -> code.add(found.sketch()));
+        return known.map(RuleAnalysis.Lambda::tables).orElse(List.of());
     }
 
     private static String pathName(long path) {
@@ -136,6 +176,7 @@ final class CapturedValues {
             case Optional<?> optional -> visit(optional.orElse(null), path, place);
             case AtomicReference<?> holder -> visit(holder.get(), path, place);
             case Collection<?> all -> elements(all, path, place);
+            case SequencedMap<?, ?> map -> elements(map.sequencedEntrySet(), path, place);
             case Map<?, ?> map -> elements(map.entrySet(), path, place);
             case Map.Entry<?, ?> entry -> {
                 visit(entry.getKey(), mix(path, SIZE), place);
@@ -154,12 +195,15 @@ final class CapturedValues {
         }
     }
 
-    // The order of a set differs between JVMs.
+    // The order of a hash set differs between JVMs.
     private void elements(Collection<?> all, long path, long place) throws ReflectiveOperationException {
         add(mix(path, SIZE), place, Integer.toString(all.size()));
         long index = 0;
         for (var each = all.iterator(); each.hasNext() && !isOpaque; ) {
-            visit(each.next(), mix(path, ELEMENT), mix(place, all instanceof Set<?> ? 0 : ++index));
+            visit(
+                    each.next(),
+                    mix(path, ELEMENT),
+                    mix(place, all instanceof Set<?> && !(all instanceof SequencedSet<?>) ? 0 : ++index));
         }
     }
 
@@ -172,6 +216,11 @@ final class CapturedValues {
             isOpaque |= value.getClass().getName().contains("HttpRequest") && !text.endsWith(" GET");
             add(path, place, text);
         } else if (type.kind() != CapturedClass.Kind.IGNORED && objectDepth + deeper <= MAX_OBJECT_DEPTH) {
+            if (type.kind() == CapturedClass.Kind.FUNCTION) {
+                var _ = noteCode(value);
+            } else if (type.variant() != null) {
+                add(mix(path, CLASS), place, type.variant());
+            }
             objectDepth += deeper;
             for (var field : type.fields()) {
                 visit(field.get(value), mix(path, field.getName().hashCode()), place);

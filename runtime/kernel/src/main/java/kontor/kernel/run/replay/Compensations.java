@@ -48,11 +48,13 @@ public final class Compensations {
 
     /** Whether the run has failed by stalling, and has registered no compensation from this step on. */
     boolean areAllOfStalledBody(int next) {
-        return isReplaying()
-                && Code.STALLED.is(Undo.error(marker()).code())
-                && steps.stream()
-                        .noneMatch(step ->
-                                step.index() >= next && StepKind.of(step).registersUndo());
+        return isReplaying() && Code.STALLED.is(Undo.error(marker()).code()) && !hasRegistrationFrom(next);
+    }
+
+    /** Whether the run has registered a compensation at this step or a later one. */
+    boolean hasRegistrationFrom(int next) {
+        return steps.stream()
+                .anyMatch(step -> step.index() >= next && StepKind.of(step).registersUndo());
     }
 
     void register(Task compensation) {

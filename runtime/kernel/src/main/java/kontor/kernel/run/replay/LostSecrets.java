@@ -25,6 +25,8 @@ public final class LostSecrets {
     private @Nullable TaintStack stack;
 
     private Set<String> names = Set.of();
+    private Set<String> sources = Set.of();
+    private String target = "";
 
     LostSecrets(Ticket ticket, RuleAnalysis files) {
         this.files = files;
@@ -43,17 +45,23 @@ public final class LostSecrets {
                 return;
             }
             names = new TreeSet<>();
+            sources = new TreeSet<>();
             stack = first;
             stack.advance();
         }
         names.addAll(missing);
+        sources.add(target);
         stack.loseResult();
     }
 
     /** Is called when a step begins, also one that is replayed. */
-    void advance() {
+    void advance(String begun) {
+        target = begun;
         if (stack != null) {
             stack.advance();
+            if (!target.isEmpty() && sources.contains(target)) {
+                stack.excuseConditions();
+            }
         }
     }
 
@@ -70,6 +78,10 @@ public final class LostSecrets {
     /** Whether a condition on a lost secret has led to the current step. */
     boolean haveDecided() {
         return stack != null && stack.isDecided();
+    }
+
+    boolean haveOccurred() {
+        return stack != null;
     }
 
     /** Returns how a body ends that the code has ended in this way. */

@@ -94,22 +94,28 @@ public final class ReadData {
     }
 
     private Stream<InventedValues.Finding> findings(Shape shape, JsonNode data) {
-        // An operator may declare null to be right where the author has allowed it. Nobody has allowed a 0.
-        return InventedValues.in(shape, data, use().in(shape))
-                .filter(found -> found.kind() != InventedValues.Kind.ABSENT
-                        || found.component().field().required()
-                        || !journal.isAmongForced());
+        return InventedValues.in(shape, data, use().in(shape)).filter(found -> switch (found.kind()) {
+            // An operator may declare null to be right where the author has allowed it. Nobody has allowed a 0.
+            case ABSENT -> found.component().field().required() || !journal.isAmongForced();
+            // The value may also have been written on purpose, so it only keeps a run from moving.
+            case UNFILLED -> journal.triesOtherCode() && !journal.isAmongForced();
+            case NULL -> true;
+            case ALTERED ->
+                isOldRelease || journal.isOnTrial() || found.component().field().shape() instanceof Shape.Whole;
+        });
     }
 
     private void refuse(String place, Stream<InventedValues.Finding> findings) {
         findings.findFirst().ifPresent(found -> {
             var reason = place + " " + found.text()
-                    + (isOldRelease || found.kind() == InventedValues.Kind.ALTERED ? "" : ADVICE);
+                    + (!isOldRelease && found.kind() == InventedValues.Kind.ABSENT ? ADVICE : "");
             journal.differs(reason);
-            journal.finish(new End.Blocked(
-                    Code.RELEASE_OUTDATED,
-                    "the run continues in release " + code.release() + ", and " + reason
-                            + ". Move it with retry --newest to a release that can read the data, or cancel it"));
+            journal.forgetLastRead();
+            journal.finish(
+                    new End.Blocked(
+                            Code.RELEASE_OUTDATED,
+                            "the run continues in release " + code.release() + ", and " + reason
+                                    + ". Correct the row and retry the run, move it with retry --newest to a release that can read the data, or cancel it"));
         });
     }
 }

@@ -210,7 +210,7 @@ public final class RunJournal {
         this.target = target;
         this.request = request;
         this.hash = kind.hash(target, request);
-        lostSecrets.advance();
+        lostSecrets.advance(target);
         var before = replay(index, kind, target, request, check);
         repeatedCall = null;
         return earlier == null || compensations.isCompensating() ? before : withEarlier(earlier, before);
@@ -362,9 +362,7 @@ public final class RunJournal {
             if (!compensations.isCompensating() && windDown.stopsBefore(kind, before)) {
                 finish(new End.Stopped(Code.CANCELLED_WITH_UNDO, "the run was cancelled"));
             }
-            if (before == null
-                    ? lostSecrets.haveDecided() || lostSecrets.reach(kind)
-                    : kind.callsOutside() && lostSecrets.reach(kind)) {
+            if ((before == null || kind.callsOutside()) && (lostSecrets.haveDecided() || lostSecrets.reach(kind))) {
                 finish(lostSecrets.failure("step " + step + " (" + (kind.isOwnCode() ? target : kind.word()) + ")"));
             }
             host.precedent().begins(step, kind, target, request, hash);
@@ -585,6 +583,11 @@ public final class RunJournal {
         observed = true;
     }
 
+    /** Drops the current step if it has only read, and is not recorded yet. A retry then reads again. */
+    void forgetLastRead() {
+        unrecordedSteps.removeIf(step -> step.index() == index && kind.repeated() == StepKind.Repeated.ALWAYS);
+    }
+
     /** Records the new steps if the run has observed an outcome among them. */
     public void flushObserved() {
         if (observed) {
@@ -630,6 +633,9 @@ public final class RunJournal {
 
     // Abandons the body at this point, because nothing may be thrown through the author's code. Never returns.
     private void compensate() {
+        if (lostSecrets.haveOccurred() && compensations.hasRegistrationFrom(next)) {
+            finish(lostSecrets.failure("the way to an undo"));
+        }
         next = compensations.begin();
         skipped = next;
         chance += CHANCES / 2;

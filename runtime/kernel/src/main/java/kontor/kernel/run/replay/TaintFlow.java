@@ -45,6 +45,7 @@ final class TaintFlow {
 
     private final Set<MethodCode> calling = new HashSet<>();
     private final RuleAnalysis files;
+    private final TaintAliases aliases = new TaintAliases();
     private int calls;
 
     /** Whether paths continue through steps. They need not once every step is reported. */
@@ -77,6 +78,10 @@ final class TaintFlow {
         private void reachHandlers(MethodCode code, int index, TaintState state) {
             for (int handler : code.handlers(index)) {
                 var caught = state.copy();
+                // A call on the null throws. A handler is then a condition on the secret, unless a step has failed.
+                caught.decided |= code.at(index) instanceof InvokeInstruction call
+                        && call.owner().asInternalName().startsWith("java/")
+                        && taintOf(state.top(slots(call))) == Taint.SECRET;
                 caught.stack.clear();
                 caught.push(Value.of(Taint.NONE), 1);
                 reach(handler, caught);
@@ -200,6 +205,9 @@ final class TaintFlow {
             state.push(result == null ? Value.of(Taint.NONE) : result, size);
             return result != null;
         }
+        if (!owner.startsWith("kontor/sdk/")) {
+            aliases.join(call, arguments);
+        }
         var taint = type == null ? Taint.NONE : unknown(call, arguments, state);
         if (call.opcode() != Opcode.INVOKESTATIC
                 && owner.endsWith("Builder")
@@ -240,7 +248,9 @@ final class TaintFlow {
                 && !owner.matches("java/lang/String|java/(math|time)/.*|kontor/sdk/.*");
         if (mayKeep || name.equals("<init>")) {
             var kept = dataOf(arguments.subList(1, arguments.size()));
-            state.putInto(arguments.getFirst(), onlyCarries ? kept : kept.read());
+            var put = onlyCarries ? kept : kept.read();
+            aliases.of(arguments.getFirst().origin())
+                    .forEach(origin -> state.putInto(new Value(put, origin, null, List.of()), put));
         }
         return taint == Taint.HOLDER && call.typeSymbol().returnType().isPrimitive() ? Taint.NONE : taint;
     }
@@ -269,7 +279,8 @@ final class TaintFlow {
         int size = MethodCode.slots(field.typeSymbol());
         switch (field.opcode()) {
             case GETSTATIC -> state.produce(field, Taint.NONE, size);
-            case PUTSTATIC -> state.pop(size);
+            // Nothing follows a static field, so everything after it may depend on the secret.
+            case PUTSTATIC -> state.decided |= taintOf(state.pop(size)) != Taint.NONE;
             case GETFIELD -> {
                 var taint = taintOf(state.pop(1));
                 state.produce(field, taint == Taint.HOLDER ? inHolder(code, field) : taint, size);

@@ -147,8 +147,7 @@ final class TaintStack {
         var exit = new TaintState();
         for (int level = frames.size() - 1; level >= 0; level--) {
             var frame = frames.get(level);
-            // The step has matched its record, so the path to it was the right one.
-            frame.state.decided = false;
+
             var state = frame.state.copy();
             Taint result = null;
             if (exit != null) {
@@ -166,6 +165,11 @@ final class TaintStack {
         isEndDecided = exit != null && exit.decided;
         bodyResult = exit == null ? Taint.NONE : TaintState.taintOf(exit.stack);
         return resumed;
+    }
+
+    /** Forgets the conditions so far, because they have only led the rule to obtain the secret again. */
+    void excuseConditions() {
+        frames.forEach(frame -> frame.state.decided = false);
     }
 
     /** Notes that the result of the current step lacks its secrets. */

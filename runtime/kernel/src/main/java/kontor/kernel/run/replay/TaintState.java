@@ -83,7 +83,7 @@ final class TaintState {
     /** What was put into objects, by their origin. */
     private final Map<Object, Taint> contents = new HashMap<>();
 
-    /** Whether a condition on a secret has chosen the path since the last step. */
+    /** Whether a condition on a secret has chosen the path . Any later value may depend on it. */
     boolean decided;
 
     TaintState copy() {
