@@ -2,6 +2,7 @@ package kontor.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kontor.sdk.Do.*;
+import static kontor.sdk.Do.refuse;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -112,6 +113,7 @@ class LostSecretsTest {
         OLDER,
         DECIDED_EARLIER,
         CAUGHT,
+        REFUSED,
         INNER_MAP,
         COLLECTED,
         STREAMED,
@@ -237,6 +239,12 @@ class LostSecretsTest {
                     mode = "anonymous";
                 }
                 note(overnight(mode));
+            }
+            case REFUSED -> {
+                if (login().password() == null) {
+                    throw refuse("no password");
+                }
+                note(overnight("done"));
             }
             case INNER_MAP -> {
                 var headers = new HashMap<String, String>();

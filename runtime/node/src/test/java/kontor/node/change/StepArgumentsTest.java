@@ -34,6 +34,7 @@ final class StepArgumentsTest {
             static void use(String text) {}
             static void wrapped(String name, Runnable work) { step(name, key -> work.run()); }
             sealed interface Entry { record Debit(int cents) implements Entry {} record Credit(int cents) implements Entry {} }
+            record Fee(long amount) {} record Bonus(long amount) {}
             static final List<String> TOWNS = List.of("Ulm", "Bonn")[[|.reversed()]];
             static void via(Runnable work) { step("pay", key -> work.run()); }
             static void west() { step("pay", key -> use("west")); }
@@ -60,6 +61,7 @@ final class StepArgumentsTest {
             rows: var one = sellers(loan).get(0); each($.Loan, row -> step("pay", key -> use(one))); nap();
             twinBranches: all(List.of(1), atOnce(1), _ -> [[west|north]]()); nap(); all(List.of(1), atOnce(1), _ -> [[north|west]]());
             variant: for (var one : List.of(new Entry.Debit(5), new Entry.Credit(5))[[|.reversed()]]) { step("book", key -> use("" + one)); nap(); }
+            twinRecord: Record one = new [[Fee|Bonus]](5); step("book", key -> use("" + one)); nap();
             rolledUp: [[west(); nap(); north();|for (var one : sellers(loan)) { step("pay", key -> use(one)); nap(); }]]
             unnamed: via(() -> use("[[west|north]]")); nap(); via(() -> use("[[north|west]]"));
             editedTwins: step("pay", key -> use("[[west|to north]]")); nap(); step("pay", key -> use("[[north|to west]]"));

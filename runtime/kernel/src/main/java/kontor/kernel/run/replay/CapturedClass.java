@@ -72,11 +72,20 @@ record CapturedClass(
 
     private static @Nullable String variantOf(Class<?> type) {
         boolean isVariant = fieldsOf(type).findAny().isEmpty()
+                || hasTwin(type)
                 || Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
                         .anyMatch(parent -> !parent.getModule().isNamed());
         var was = type.getAnnotation(Was.class);
         var name = was == null || was.value().length == 0 ? type.getSimpleName() : was.value()[0];
         return isVariant ? name.toLowerCase(Locale.ROOT) : null;
+    }
+
+    private static boolean hasTwin(Class<?> type) {
+        var names = fieldsOf(type).map(Field::getName).toList();
+        return type.isRecord()
+                && Stream.of(type.getNestMembers())
+                        .anyMatch(other -> other != type
+                                && fieldsOf(other).map(Field::getName).toList().equals(names));
     }
 
     private static boolean overrides(Class<?> type, String name) {

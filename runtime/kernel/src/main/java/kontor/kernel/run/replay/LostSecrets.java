@@ -94,7 +94,7 @@ public final class LostSecrets {
         boolean hasTripped = stack.hasRead()
                 && end instanceof End.Threw threw
                 && threw.detail().contains("NullPointerException");
-        if (hasTripped || stack.isDecided()) {
+        if (hasTripped || (stack.hasThrown() && !(end instanceof End.Returned)) || stack.isDecided()) {
             return failure("the rule's code");
         }
         // Only a caller from outside is shown a reply's secret, and a crash has ended its wait.

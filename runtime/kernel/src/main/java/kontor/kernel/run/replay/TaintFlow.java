@@ -8,6 +8,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -53,6 +54,9 @@ final class TaintFlow {
 
     /** Is set when a path has a secret as an operand. */
     boolean hasRead;
+
+    /** Is set when a path throws after a condition on a secret. */
+    boolean hasThrown;
 
     TaintFlow(RuleAnalysis files) {
         this.files = files;
@@ -136,6 +140,7 @@ final class TaintFlow {
                     exit.stack.addAll(state.top(end.typeKind().slotSize()));
                     paths.exit = TaintState.join(paths.exit, exit);
                 }
+                case ThrowInstruction _ -> hasThrown |= state.decided;
                 case Instruction other -> state.execute(other);
             }
             hasRead |= taintOf(state.stack) == Taint.SECRET;

@@ -70,6 +70,7 @@ final class TaintStack {
     void advance() {
         var sites = sites();
         flow.hasRead = false;
+        flow.hasThrown = false;
         flow.passesSteps = frames.isEmpty();
         var reached = reach(sites);
         if (reached.size() < sites.size()) {
@@ -182,6 +183,11 @@ final class TaintStack {
     /** Whether the way here from the step before may have read a lost secret. Must directly follow {@link #advance}. */
     boolean hasRead() {
         return flow.hasRead;
+    }
+
+    /** Whether such a condition may have led to an exception. Must directly follow {@link #advance}. */
+    boolean hasThrown() {
+        return flow.hasThrown;
     }
 
     /** Whether a condition on a lost secret has led here. */
