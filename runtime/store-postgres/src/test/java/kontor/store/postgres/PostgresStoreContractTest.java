@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Tag;
 /** Runs the contract of all stores against PostgreSQL. */
 @Tag("slow")
 final class PostgresStoreContractTest extends SharedStoreContract {
+    private static final PreparedSchema SCHEMA = new PreparedSchema();
+
     private PostgresSettings settings;
 
     @Override
     protected JournalStore empty(List<NounModel> nouns, int shards) {
-        settings = Schemas.fresh();
+        settings = SCHEMA.emptied(shards);
         return PostgresStore.open(settings, nouns, shards, Meters.NONE);
     }
 
