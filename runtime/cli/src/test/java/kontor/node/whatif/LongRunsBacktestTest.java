@@ -32,7 +32,8 @@ class LongRunsBacktestTest {
                                 sleep(days(30));
                             }
                         });
-                        final Rule report = on($.Loan.due, loan -> step("report", key -> { "before".length(); }));
+                        final Rule report = on($.Loan.due, loan -> step("report", key -> { "before".concat("" + RATE); }));
+                        static final BigDecimal RATE = new BigDecimal("0.75");
                     }""");
 
     @TempDir
@@ -136,6 +137,7 @@ class LongRunsBacktestTest {
     @Test
     void theEditedBodyOfAStepCannotBeTold() {
         assertThat(verdict(BANK.edit("before", "after"))).isEqualTo("cannot_tell");
+        assertThat(verdict(BANK.edit("0.75", "0.5"))).isEqualTo("cannot_tell");
     }
 
     private static String verdict(Sources code) {

@@ -1,9 +1,11 @@
 package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.builtin.BuiltIn;
+import kontor.kernel.message.Ids;
 import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleAnalysis;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sketch;
@@ -87,6 +91,25 @@ final class DataScan implements RuleAnalysis {
         return lambdas.computeIfAbsent(lambda.getClass(), _ -> readLambda(lambda));
     }
 
+    @Override
+    public synchronized String constantsOf(String rule) {
+        var methods = new ArrayList<>(methods(rule));
+        methods.addAll(methods.stream()
+                .flatMap(method -> uses.of(method).stream())
+                .flatMap(use ->
+                        use instanceof Use.Read read ? Stream.of(read.field().owner()) : Stream.empty())
+                .distinct()
+                .filter(owner -> classes.isOwn(owner) && !owner.contains("/$"))
+                .flatMap(owner -> uses.initialisers(owner).stream())
+                .toList());
+        return Ids.hash(methods.stream()
+                .flatMap(method -> method.model().code().orElseThrow().elementStream())
+                .flatMap(element -> element instanceof ConstantInstruction load
+                        ? Stream.of(load.constantValue().toString())
+                        : Stream.empty())
+                .toArray(String[]::new));
+    }
+
     private synchronized Optional<Lambda> readLambda(Object lambda) {
         var type = lambda.getClass();
         var methods = classes.isOwn(DataUse.nameOf(type.getNestHost())) ? bodiesOf(lambda) : List.<MethodKey>of();
@@ -138,7 +161,7 @@ final class DataScan implements RuleAnalysis {
                 new HashSet<>());
         for (var method : methods) {
             flow.read(method);
-            method.model().code().ifPresent(code -> Operands.follow(code, new Changes(wires, found.changed())));
+            method.model().code().ifPresent(code -> Operands.follow(code, new Changes(model, wires, found.changed())));
             uses.of(method).forEach(use -> add(use, found));
         }
         records.forEach(record -> found.read().addAll(ConstructorInputs.of(record, classes)));
@@ -175,11 +198,12 @@ final class DataScan implements RuleAnalysis {
         }
     }
 
-    /** Collects the fields on which the code calls {@code to}, {@code plus} and the like. */
-    private record Changes(Wires wires, Set<String> fields) implements Operands.Interpreter {
+    /** Collects the fields on which the code calls {@code to}, {@code plus} and the like, and those of the records that it upserts. */
+    private record Changes(Model model, Wires wires, Set<String> fields) implements Operands.Interpreter {
         @Override
         public Object field(FieldInstruction load) {
-            return Objects.requireNonNullElse(wires.word(load), Operands.UNKNOWN);
+            var noun = wires.noun(load.type().stringValue().replaceAll("^L|;$", ""));
+            return Objects.requireNonNullElse(noun == null ? wires.word(load) : model.noun(noun), Operands.UNKNOWN);
         }
 
         @Override
@@ -188,6 +212,11 @@ final class DataScan implements RuleAnalysis {
                     && !arguments.isEmpty()
                     && arguments.getFirst() instanceof Field<?, ?> field) {
                 fields.add(field.noun().name() + "." + field.name());
+            }
+            if (call.name().equalsString("upsert")
+                    && arguments.size() == 3
+                    && arguments.get(1) instanceof NounModel noun) {
+                noun.fields().forEach(one -> fields.add(noun.name() + "." + one.name()));
             }
             return Operands.UNKNOWN;
         }

@@ -21,6 +21,11 @@ public interface RuleAnalysis {
         return null;
     }
 
+    /** Returns a hash of the constants in a rule's code and in the initialisers of the fields that it reads, which its fingerprint lacks. */
+    default String constantsOf(String rule) {
+        return "";
+    }
+
     /** The code of a lambda, with the fields from whose lists and arrays it may pick an element. */
     record Lambda(Sketch sketch, List<Field> tables) {}
 

@@ -100,6 +100,7 @@ public record Manifest(
      * @param collects the numbers of its debounce or batch; null if it has neither, and in manifests of earlier versions
      * @param uses for each noun and awaited message, the paths of the components that its code uses, with the types of those that it
      *     reads; null in manifests of earlier versions
+     * @param constants a hash of the constants that its code uses; null in manifests of earlier versions
      */
     public record Rule(
             @Nullable String answers,
@@ -112,7 +113,10 @@ public record Manifest(
             String collects,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Map<String, Map<String, String>> uses) {
+            Map<String, Map<String, String>> uses,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String constants) {
         /** A rule of which it is unknown which components it uses. */
         public Rule(
                 @Nullable String answers,
@@ -121,7 +125,7 @@ public record Manifest(
                 String fingerprint,
                 List<String> words,
                 @Nullable String collects) {
-            this(answers, schedule, options, fingerprint, words, collects, null);
+            this(answers, schedule, options, fingerprint, words, collects, null, null);
         }
 
         /** A rule that has neither a debounce nor a batch. */
@@ -198,7 +202,8 @@ public record Manifest(
                                 rule.fingerprint(),
                                 List.copyOf(code.words(rule)),
                                 Rule.collectsOf(rule),
-                                usesOf(rule, code)));
+                                usesOf(rule, code),
+                                model.analysis().constantsOf(rule.name())));
             }
         }
         return manifest;

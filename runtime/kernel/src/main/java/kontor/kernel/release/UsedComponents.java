@@ -1,8 +1,10 @@
 package kontor.kernel.release;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kontor.kernel.model.DataUse;
@@ -44,22 +46,32 @@ final class UsedComponents {
     /** Returns the fields, as {@code Noun.field}, that the rule does not know, and whose migrations read a field that it changes. */
     static List<String> staleFills(Manifest own, Manifest.Rule rule, Model model) {
         var stale = new ArrayList<String>();
-        var changed =
-                rule.uses() == null ? Map.<String, String>of() : rule.uses().getOrDefault(Manifest.CHANGED, Map.of());
+
         for (var noun : model.nouns()) {
             var known = Manifest.under(noun.names(), own.nouns());
             for (var migration : FieldMigration.all(noun.shape())) {
                 if (known != null
                         && Manifest.under(migration.in(noun.shape()).names(), known) == null
-                        && changed.keySet().stream()
-                                .map(field -> field.split("\\.", 2))
-                                .anyMatch(field -> noun.names().contains(field[0])
-                                        && migration.reads().contains(Translation.path(noun.shape(), field[1])))) {
+                        && (rule.uses() == null
+                                ? !Collections.disjoint(rule.words(), noun.names())
+                                : changes(
+                                        rule.uses()
+                                                .getOrDefault(Manifest.CHANGED, Map.of())
+                                                .keySet(),
+                                        noun,
+                                        migration))) {
                     stale.add(noun.name() + "." + migration.field());
                 }
             }
         }
         return stale;
+    }
+
+    private static boolean changes(Set<String> fields, NounModel noun, FieldMigration migration) {
+        return fields.stream()
+                .map(field -> field.split("\\.", 2))
+                .anyMatch(field -> noun.names().contains(field[0])
+                        && migration.reads().contains(Translation.path(noun.shape(), field[1])));
     }
 
     // The manifests of earlier versions only say which words a rule names.

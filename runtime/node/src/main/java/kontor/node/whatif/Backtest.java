@@ -83,13 +83,14 @@ public final class Backtest {
                     fence,
                     time -> progress.accept("playing " + Forecast.day(time) + ": message " + played + " of "
                             + recording.cues().size()));
+            carried.forced().forEach(comparison::force);
             carried.runs()
                     .forEach(open -> comparison.carry(
                             open,
                             rest(recording.noted(carried.recorded(open.run().id())))));
+
             carried.leftOut().forEach(open -> comparison.lose(rest(recording.noted(open)), Reason.STAYS));
 
-            carried.forced().forEach(comparison::force);
             var start =
                     carried.runs().isEmpty() ? latest(since, recording.first().minus(TICK)) : since;
             // A store that no node has open has done nothing since its last step.

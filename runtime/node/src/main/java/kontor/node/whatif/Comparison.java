@@ -133,7 +133,10 @@ final class Comparison implements Copy.Script {
     /** Whether the code of a recorded run's own rule has changed, and not only its release. */
     boolean isRewritten(RunRecord recorded) {
         var rule = model.rule(recorded.rule());
-        return isEdited(recorded) && (rule == null || !rule.fingerprint().equals(recorded.fingerprint()));
+        return isEdited(recorded)
+                && (rule == null
+                        || !rule.fingerprint().equals(recorded.fingerprint())
+                        || edit.changesConstants(recorded));
     }
 
     @Override

@@ -21,6 +21,7 @@ final class Edit {
     private final Inventory inventory;
     private final boolean isDeployed;
     private final Map<String, Map<String, Manifest.Rule>> rulesOfReleases = new HashMap<>();
+    private final Map<String, String> constants = new HashMap<>();
     private final Set<String> rescheduled = new HashSet<>();
 
     Edit(Model model, Inventory inventory, Recording recording) {
@@ -61,6 +62,17 @@ final class Edit {
         var rule = model.rule(recorded.rule());
         var rules = rulesOfReleases.computeIfAbsent(recorded.release().id(), this::rulesOf);
         return rule != null && under(rule, rules).anyMatch(old -> !old.collectsLike(rule));
+    }
+
+    /** Whether the rule of a recorded run may use other constants than it did, such as that of a static field. */
+    boolean changesConstants(RunRecord recorded) {
+        var rule = model.rule(recorded.rule());
+        var rules = rulesOfReleases.computeIfAbsent(recorded.release().id(), this::rulesOf);
+        return rule != null
+                && under(rule, rules)
+                        .anyMatch(old -> !constants
+                                .computeIfAbsent(rule.name(), model.analysis()::constantsOf)
+                                .equals(old.constants()));
     }
 
     /** Returns the rules of a release, or those of the newest if it is not retained. */

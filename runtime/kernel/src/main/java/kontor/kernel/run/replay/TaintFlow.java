@@ -293,7 +293,10 @@ final class TaintFlow {
             default -> {
                 var taint = taintOf(state.pop(size));
                 boolean staysSecret = taint != Taint.NONE && inHolder(code, field) == Taint.SECRET;
-                state.putInto(state.pop(1).getFirst(), staysSecret ? Taint.HOLDER : taint);
+                var owner = state.pop(1).getFirst();
+                // An object from outside the rule, such as the business, is not followed either.
+                state.decided |= owner.origin() == null && taint != Taint.NONE;
+                state.putInto(owner, staysSecret ? Taint.HOLDER : taint);
             }
         }
     }
