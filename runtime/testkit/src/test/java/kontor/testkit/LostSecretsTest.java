@@ -135,6 +135,7 @@ class LostSecretsTest {
         OTHER_COMPONENTS,
         AGAIN,
         AGAIN_IF_NULL,
+        REPLACED_IN_MAP,
         RENEWED_IN_LOOP,
         BRANCHES,
         COMMAND
@@ -275,6 +276,7 @@ class LostSecretsTest {
                 }
                 useLogin(current);
             }
+            case REPLACED_IN_MAP -> replaceInMap();
             case RENEWED_IN_LOOP -> {
                 var current = login;
                 for (int i = 0; i < 3; i++) {
@@ -296,6 +298,15 @@ class LostSecretsTest {
         }
         sleep(days(1));
         use(step("bye", String.class, _ -> "bye " + login.name()));
+    }
+
+    private static void replaceInMap() {
+        var headers = new HashMap<String, String>();
+        for (int i = 0; i < 3; i++) {
+            headers.put("authorization", login().password());
+            use(headers.get("authorization"));
+            sleep(days(1));
+        }
     }
 
     private static Trip.Book booking(String when) {

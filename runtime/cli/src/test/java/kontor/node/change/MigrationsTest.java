@@ -113,7 +113,8 @@ class MigrationsTest {
             stage.deploy(jar(Lender.FIRST));
             bank.write("DELETE", "/db/Loan/stays", "");
             bank.write("POST", "/db/Loan", "{'id':'stays','percent':8}");
-            stage.deploy(jar(Lender.WIDE));
+            assertThat(stage.deploy(jar(Lender.WIDE)).lines())
+                    .anyMatch(line -> line.matches("DATA +Loan.basisPoints.*before the rollback.*'a'.*"));
 
             assertThat(state(bank, "Loan/a"))
                     .isEqualTo(json("{'id':'a','percent':9,'basisPoints':0,'code':'a900','band':null}"));
@@ -212,6 +213,17 @@ class MigrationsTest {
 
             assertThat(report.lines()).anyMatch(line -> line.startsWith("DATA") && line.contains("Lender.promise"));
             assertThat(report.isSafe(List.of("Loan.basisPoints"))).isTrue();
+        }
+    }
+
+    @Test
+    void aRunThatHasReadTheRowOfAnErasedPersonMoves() throws Exception {
+        var first = Lender.FIRST.edit("db.find($.Loan, \"first\");", "db.list($.Borrower, where());");
+        try (var stage = start("one", first, "")) {
+            populate(stage.operator());
+
+            assertThat(stage.deploy(first.edit("-put", "-set")).lines())
+                    .anyMatch(line -> line.contains("Lender.promise: 1 move"));
         }
     }
 

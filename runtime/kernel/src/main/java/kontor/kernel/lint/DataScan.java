@@ -110,6 +110,14 @@ final class DataScan implements RuleAnalysis {
                 .toArray(String[]::new));
     }
 
+    @Override
+    public synchronized boolean takesOnce(String rule, String step) {
+        var methods = methods(rule);
+        return calls != null
+                && !methods.isEmpty()
+                && new Repetition(classes, uses, calls, step).isOnceIn(methods.getFirst(), methods.size());
+    }
+
     private synchronized Optional<Lambda> readLambda(Object lambda) {
         var type = lambda.getClass();
         var methods = classes.isOwn(DataUse.nameOf(type.getNestHost())) ? bodiesOf(lambda) : List.<MethodKey>of();

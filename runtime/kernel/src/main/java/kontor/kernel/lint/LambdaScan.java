@@ -1,6 +1,7 @@
 package kontor.kernel.lint;
 
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -24,6 +25,7 @@ final class LambdaScan {
     private final List<String> words = new ArrayList<>();
     private final Set<Use.Field> tables = new LinkedHashSet<>();
     private boolean picksByIndex;
+    private boolean followsConstant;
 
     LambdaScan(ClassIndex classes, List<MethodKey> bodies) {
         this.classes = classes;
@@ -71,10 +73,11 @@ final class LambdaScan {
     private void read(CodeElement element) {
         switch (element) {
             case ConstantInstruction constant -> text(constant.constantValue());
-            case ArrayLoadInstruction _ -> picksByIndex = true;
+            case ArrayLoadInstruction _ -> picksByIndex |= !followsConstant;
             case InvokeInstruction call -> {
                 words.add(call.name().stringValue());
-                picksByIndex |= call.name().equalsString("get")
+                picksByIndex |= !followsConstant
+                        && call.name().equalsString("get")
                         && call.type().stringValue().startsWith("(I)");
             }
             case FieldInstruction load -> {
@@ -96,6 +99,9 @@ final class LambdaScan {
             default -> {
                 // Variables and jumps change with almost any edit.
             }
+        }
+        if (element instanceof Instruction) {
+            followsConstant = element instanceof ConstantInstruction;
         }
     }
 

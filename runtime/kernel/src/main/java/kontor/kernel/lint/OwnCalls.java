@@ -59,7 +59,7 @@ final class OwnCalls {
         return found;
     }
 
-    private Stream<MethodKey> targets(Use use) {
+    Stream<MethodKey> targets(Use use) {
         return switch (use) {
             case Use.Lambda lambda -> implementations(lambda.call());
             case Use.Read read -> uses.heldBy(read.field()).stream().flatMap(this::targets);

@@ -26,6 +26,11 @@ public interface RuleAnalysis {
         return "";
     }
 
+    /** Whether a run certainly takes a step of this name only once. */
+    default boolean takesOnce(String rule, String step) {
+        return false;
+    }
+
     /** The code of a lambda, with the fields from whose lists and arrays it may pick an element. */
     record Lambda(Sketch sketch, List<Field> tables) {}
 

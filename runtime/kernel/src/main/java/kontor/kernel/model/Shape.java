@@ -72,7 +72,8 @@ public sealed interface Shape {
         }
 
         /** Whether a field is marked as personal as a whole. */
-        boolean isPersonal(FieldShape field) {
+        @ApiStatus.Internal
+        public boolean isPersonal(FieldShape field) {
             return type.isRecord()
                     && Stream.of(type.getRecordComponents())
                             .anyMatch(one ->

@@ -160,7 +160,7 @@ public final class DataCheck {
 
     private void scan(String table, NounModel noun, @Nullable Map<String, String> types) {
         var counts = new LinkedHashMap<Misfit, RowTally>();
-        var migrations = new MigrationCheck(model, noun, catalog, erased);
+        var migrations = new MigrationCheck(model, noun, catalog, erased, types);
         boolean migrates = migrating.contains(noun);
         var filled = new TreeMap<String, Long>();
         var columns = new HashSet<String>();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Fills;
@@ -17,6 +18,7 @@ import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
+import org.jspecify.annotations.Nullable;
 
 /** Tries the migrations of a noun on its stored rows, without writing. */
 final class MigrationCheck {
@@ -29,9 +31,17 @@ final class MigrationCheck {
     private final Map<Fault, RowTally> faults = new LinkedHashMap<>();
     private final Map<UniqueValues.Value, String> holders = new HashMap<>();
 
+    private final Map<String, RowTally> stale = new LinkedHashMap<>();
+    private final Predicate<FieldShape> returning;
+
     private record Fault(String field, String problem) {}
 
-    MigrationCheck(Model model, NounModel noun, Catalog catalog, ErasedFields erased) {
+    /** Takes the types of the noun's fields in the deployed release, if it is known. */
+    MigrationCheck(
+            Model model, NounModel noun, Catalog catalog, ErasedFields erased, @Nullable Map<String, String> types) {
+        this.returning = field -> catalog.lastMigration(noun, field) >= 0
+                && types != null
+                && Manifest.under(field.names(), types) == null;
         this.noun = noun;
         this.catalog = catalog;
         this.erased = erased;
@@ -49,6 +59,9 @@ final class MigrationCheck {
                     noun, row, field -> isDue(stored, field), field -> erased.isErased(noun, stored, field));
             migrations.stream().filter(one -> values.has(one.field())).forEach(one -> filled.merge(one, 1L, Long::sum));
             requireUnique(row.setAll(values));
+            migrations.stream()
+                    .filter(one -> returning.test(one.in(noun.shape())))
+                    .forEach(one -> noteIfStale(one, row));
         } catch (FieldMigration.Failure e) {
             var advice = stored.has(Erased.FIELDS)
                     ? " for erased persons: let it accept null for personal values, or make the field @Nullable"
@@ -70,6 +83,16 @@ final class MigrationCheck {
                 && (field.required() || isFirst);
     }
 
+    // During a rollback, code without the field may have changed its inputs.
+    private void noteIfStale(FieldMigration migration, ObjectNode row) {
+        var computed = migration
+                .supply(noun.shape(), row.deepCopy().without(migration.field()))
+                .get(migration.field());
+        if (computed != null && !Equivalence.test(computed, row.path(migration.field()))) {
+            stale.computeIfAbsent(migration.field(), _ -> new RowTally()).add(row, "");
+        }
+    }
+
     private void requireUnique(ObjectNode row) {
         for (var value : UniqueValues.held(noun, new EntityState(1, null, null, false, row, ""))) {
             if (FieldMigration.of(noun.field(value.field())) instanceof FieldMigration migration
@@ -84,6 +107,13 @@ final class MigrationCheck {
         filled.forEach((migration, rows) -> notes.add(
                 new ChangeReport.Data(noun.name(), migration.field(), "is filled by " + migration.name(), rows, false)
                         .line()));
+        stale.forEach((field, rows) -> problems.add(new ChangeReport.Data(
+                noun.name(),
+                field,
+                "keeps its value from before the rollback, although the migration would compute another; review "
+                        + rows.names(),
+                rows.count(),
+                false)));
         faults.forEach((fault, rows) -> problems.add(new ChangeReport.Data(
                 noun.name(), fault.field(), fault.problem() + " (" + rows.names() + ")", rows.count(), true)));
     }

@@ -45,7 +45,12 @@ final class EditedLoans implements AutoCloseable {
         operator = stage.operator();
         operator.write("POST", "/db/Loan", row);
         Operator.await(
-                        () -> operator.get("/runs?state=sleeping&limit=100").get("items"),
+                        () -> operator.get("/runs?limit=200")
+                                .get("items")
+                                .valueStream()
+                                .filter(run -> run.get("rule").asText().startsWith("Bank.")
+                                        && run.get("state").asText().matches("sleeping|retrying"))
+                                .toList(),
                         found -> found.size() == declared.size())
                 .forEach(run -> runs.put(
                         run.get("rule").asText().replace("Bank.", ""),
@@ -81,12 +86,12 @@ final class EditedLoans implements AutoCloseable {
         return Operator.await(
                 () -> {
                     var run = operator.get("/runs/" + run(rule));
-                    if (run.get("state").asText().equals("sleeping")) {
+                    if (run.get("state").asText().matches("sleeping|retrying")) {
                         operator.call("POST", "/runs/" + run(rule) + "/wake", "");
                     }
                     return run;
                 },
-                run -> run.get("state").asText().matches("completed|blocked|failed|retrying"));
+                run -> run.get("state").asText().matches("completed|blocked|failed"));
     }
 
     String note(String rule) {

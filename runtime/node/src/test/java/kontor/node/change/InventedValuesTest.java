@@ -72,6 +72,7 @@ final class InventedValuesTest {
             cutsInList: stay(); db.list($.Loan, where()).get(0).rate();
             zeroes: stay(); db.get($.Loan, "l").months();
             keepsOut: stay(); db.get($.Loan, "l").id();
+            wroteGone: [[db.update($.Loan, "l", $.Loan.cents.to(100L));|]] stay(); db.get($.Loan, "l");
             ownPayload: stay(); [[loan.cents();|]]
             keepsParts: stay(); db.update($.Loan, "l", $.Loan.parts.to(loan.parts()));
             replacesParts: stay(); [[db.atomically(tx -> tx.update($.Loan, "l", $.Loan.parts.to(List.of(new Loan.Part("b")))));|]]
@@ -166,6 +167,12 @@ final class InventedValuesTest {
         assertThat(bank.end("replacesParts").path("error").toString()).contains("KON-5110", "Loan.parts");
         assertThat(bank.operator().get("/db/Loan/l").at("/state/parts/0/fee").asInt())
                 .isEqualTo(9);
+    }
+
+    @Test
+    void oldCodeThatHasOnlyWrittenARemovedComponentInThePastContinues() {
+        bank.end("wroteGone");
+        assertThat(bank.note("wroteGone")).isEqualTo("old");
     }
 
     @Test

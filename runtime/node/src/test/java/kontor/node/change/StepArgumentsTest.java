@@ -37,6 +37,7 @@ final class StepArgumentsTest {
             record Fee(long amount) {} record Bonus(long amount) {}
             static final List<String> TOWNS = List.of("Ulm", "Bonn")[[|.reversed()]];
             static void via(Runnable work) { step("pay", key -> work.run()); }
+            static final Retry LATER = new Retry(2, days(1), days(1));
             static void west() { step("pay", key -> use("west")); }
             static void north() { step("pay", key -> use("north")); }
             """;
@@ -62,6 +63,7 @@ final class StepArgumentsTest {
             twinBranches: all(List.of(1), atOnce(1), _ -> [[west|north]]()); nap(); all(List.of(1), atOnce(1), _ -> [[north|west]]());
             variant: for (var one : List.of(new Entry.Debit(5), new Entry.Credit(5))[[|.reversed()]]) { step("book", key -> use("" + one)); nap(); }
             twinRecord: Record one = new [[Fee|Bonus]](5); step("book", key -> use("" + one)); nap();
+            failingItem: for (var one : sellers(loan)) try { step("pay", LATER, key -> Integer.parseInt(one)); } catch (KontorException e) {}
             rolledUp: [[west(); nap(); north();|for (var one : sellers(loan)) { step("pay", key -> use(one)); nap(); }]]
             unnamed: via(() -> use("[[west|north]]")); nap(); via(() -> use("[[north|west]]"));
             editedTwins: step("pay", key -> use("[[west|to north]]")); nap(); step("pay", key -> use("[[north|to west]]"));
@@ -74,6 +76,8 @@ final class StepArgumentsTest {
 
     private static final String SAME_MEANING = """
             record: step("open", key -> use(loan.id())); nap();
+            corrected: var number = loan.id().replace("l", "[[x|1]]"); step("parse", LATER, key -> Integer.parseInt(number));
+            amount: long cents = loan.sellers().size(); step("pay", key -> use(loan.sellers().get(0) + cents + "[[|!]]")); nap();
             oneMore: var one = loan.sellers().get(0); step("pay", key -> use([[|loan.id() + ]]one)); nap();
             oneFewer: var one = loan.sellers().get(0); step("pay", key -> use([[loan.id() + |]]one)); nap();
             part: var id = loan.id(); step("open", key -> use([[loan.id()|id]])); nap();

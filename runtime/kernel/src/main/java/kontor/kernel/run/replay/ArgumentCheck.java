@@ -49,6 +49,9 @@ public final class ArgumentCheck {
 
     /** Rejects code on trial whose body for a recorded step has other arguments. */
     public void compare(StepRecord step, Object body) {
+        if (journal.triesOtherCode() && mayBeCorrected(step)) {
+            return;
+        }
         journal.requireArguments(step, () -> {
             var values = new CapturedValues(trialBudget, journal.drawn(), code.analysis());
             var arguments = of(StepKind.of(step), step.target(), values, body);
@@ -75,11 +78,27 @@ public final class ArgumentCheck {
                 : request;
     }
 
+    // A fix must reach a step that is failing. In a loop, though, another item would inherit its idempotency key.
+    private boolean mayBeCorrected(StepRecord step) {
+        var kind = StepKind.of(step);
+        var recorded = StepArguments.of(step);
+        return step.outcome() == null
+                && kind.isOwnCode()
+                && (recorded == null
+                        ? journal.drawn() == 0
+                        : recorded.drawn() == journal.drawn() && recorded.sites() <= 1)
+                && code.analysis().takesOnce(rule.name(), written(kind, step.target()));
+    }
+
     // The name of an SQL step begins with its data source.
+    private static String written(StepKind kind, String name) {
+        return kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
+    }
+
     private StepArguments of(StepKind kind, String name, CapturedValues captured, Object body) {
         var values = captured.of(body);
-        var written = kind == StepKind.STEP ? name : name.substring(name.indexOf('.') + 1);
-        var named = code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written : kind + "()");
+
+        var named = code.analysis().bodiesOf(rule.name(), kind.isOwnCode() ? written(kind, name) : kind + "()");
         return new StepArguments(
                 journal.drawn(),
                 named.size(),

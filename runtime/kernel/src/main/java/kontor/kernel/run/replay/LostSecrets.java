@@ -60,7 +60,7 @@ public final class LostSecrets {
         if (stack != null) {
             stack.advance();
             if (!target.isEmpty() && sources.contains(target)) {
-                stack.excuseConditions();
+                stack.renew();
             }
         }
     }

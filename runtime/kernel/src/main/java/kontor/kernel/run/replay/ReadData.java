@@ -79,12 +79,14 @@ public final class ReadData {
         }
     }
 
-    /** Returns the path of a component of a noun that the code uses, and that the newest release lacks. */
+    /** Returns the path of a component of a noun that the code reads or the current step names, and that the newest release lacks. */
     Optional<String> removed(NounModel own, NounModel newest) {
         return isOldRelease
                 ? use().inRows(own).stream()
+                        .filter(component -> DataUse.fieldAt(newest.shape(), component.path()) == null)
+                        .filter(component -> component.isRead()
+                                || journal.mayName(component.field().name()))
                         .map(DataUse.Component::path)
-                        .filter(path -> DataUse.fieldAt(newest.shape(), path) == null)
                         .findFirst()
                 : Optional.empty();
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import kontor.kernel.Limits;
 import kontor.kernel.guard.StackTraces;
 import kontor.kernel.message.Outcome;
@@ -21,6 +22,7 @@ import kontor.kernel.model.Misfits;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Sizes;
+import kontor.kernel.model.UnreadableRows;
 import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.Doubts;
 import kontor.kernel.run.Refusals;
@@ -470,10 +472,19 @@ public final class RunJournal {
     /** Checks, for code on trial, that a recorded entity has everything that the code's record type requires. */
     public void requireComplete(Shape.Struct shape, JsonNode entity) {
         if (trial != null && hasOwnCode) {
-            Misfits.unreadable(shape, entity)
+            Misfits.unreadable(shape, entity).stream()
+                    .filter(misfit -> !isErased(shape, entity, misfit.path()))
                     .forEach(misfit -> differs(
                             "in the answer to step " + (next - 1) + ", " + misfit.path() + " " + misfit.problem()));
         }
+    }
+
+    private static boolean isErased(Shape.Struct shape, JsonNode entity, String path) {
+        var field = shape.field(path);
+        return field != null
+                && shape.isPersonal(field)
+                && entity.path(path).isNull()
+                && UnreadableRows.lacksPerson(shape, entity);
     }
 
     /** Checks, for code on trial, that a recorded result lacks nothing. The supplier names what it lacks, or returns null. */
@@ -581,6 +592,14 @@ public final class RunJournal {
     public void addObserved(JsonNode noted, Outcome outcome, Instant startedAt, int attempts) {
         add(new StepRecord(index, kind.word(), target, hash, noted, outcome, startedAt, host.clock(), attempts));
         observed = true;
+    }
+
+    /** Whether the current step may write a field, or select, sort or group by it. The row of an {@code each} has its parent's condition. */
+    boolean mayName(String field) {
+        return kind == StepKind.ROW
+                || Pattern.compile("[\".]" + Pattern.quote(field) + "[\".](?!:null)")
+                        .matcher(Json.text(request))
+                        .find();
     }
 
     /** Drops the current step if it has only read, and is not recorded yet. A retry then reads again. */

@@ -4,6 +4,7 @@ import static kontor.kernel.run.replay.TaintState.taintOf;
 
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -57,6 +58,9 @@ final class TaintFlow {
 
     /** Is set when a path throws after a condition on a secret. */
     boolean hasThrown;
+
+    /** Whether the rule has obtained a lost secret again since its last recorded result. */
+    boolean isRenewed;
 
     TaintFlow(RuleAnalysis files) {
         this.files = files;
@@ -195,6 +199,9 @@ final class TaintFlow {
 
     /** Returns whether the path continues after the call. */
     private boolean invoke(MethodCode code, InvokeInstruction call, TaintState state) {
+        if (isRenewed && replacesContent(call, state.top(slots(call)))) {
+            state.cleanse(state.top(slots(call)).getFirst());
+        }
         var arguments = state.pop(slots(call));
         int size = MethodCode.slots(call.typeSymbol().returnType());
         var owner = call.owner().asInternalName();
@@ -222,6 +229,16 @@ final class TaintFlow {
             state.produce(call, taint, size);
         }
         return true;
+    }
+
+    // As in headers.put("auth", token) or client.login(token), with the new token.
+    private static boolean replacesContent(InvokeInstruction call, List<Value> arguments) {
+        return call.opcode() != Opcode.INVOKESTATIC
+                && arguments.size() > 1
+                && arguments.getFirst().taint() == Taint.SECRET
+                && taintOf(arguments.subList(1, arguments.size())) == Taint.NONE
+                && !(arguments.getLast().origin() instanceof ConstantInstruction)
+                && (call.name().equalsString("put") || call.type().stringValue().endsWith("String;)V"));
     }
 
     // A library may read a holder by reflection, which its instructions would not show.

@@ -168,13 +168,15 @@ final class TaintStack {
         return resumed;
     }
 
-    /** Forgets the conditions so far, because they have only led the rule to obtain the secret again. */
-    void excuseConditions() {
+    /** Notes that the rule obtains the secret again, which is all that its conditions so far have led to. */
+    void renew() {
+        flow.isRenewed = true;
         frames.forEach(frame -> frame.state.decided = false);
     }
 
     /** Notes that the result of the current step lacks its secrets. */
     void loseResult() {
+        flow.isRenewed = false;
         if (!frames.isEmpty()) {
             frames.getLast().obtained = Taint.HOLDER;
         }

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -155,6 +156,18 @@ final class TaintState {
     void produce(Instruction origin, Taint taint, int slots) {
         contents.remove(origin);
         push(new Value(taint, origin, null, List.of()), slots);
+    }
+
+    /** Notes that the lost secret in an object has been replaced. */
+    void cleanse(Value object) {
+        var origin = object.origin();
+        if (origin != null) {
+            UnaryOperator<Value> clean =
+                    value -> origin.equals(value.origin()) ? new Value(Taint.NONE, origin, null, List.of()) : value;
+            contents.remove(origin);
+            locals.replaceAll((_, value) -> clean.apply(value));
+            stack.replaceAll(clean);
+        }
     }
 
     void putInto(Value object, Taint taint) {

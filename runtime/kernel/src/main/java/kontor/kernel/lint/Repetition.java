@@ -1,0 +1,47 @@
+package kontor.kernel.lint;
+
+import java.lang.classfile.Label;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.LabelTarget;
+import java.util.HashSet;
+
+/** Tells whether a rule can pass a constant, such as the name of a step, more than once. */
+record Repetition(ClassIndex classes, UseIndex uses, OwnCalls calls, String constant) {
+    /** Whether exactly one chain of direct calls leads from a method to the constant, through methods without loops. */
+    boolean isOnceIn(Method method, int depth) {
+        var onward = uses.of(method).stream()
+                .filter(use -> !(use instanceof Use.Lambda lambda && lambda.isBody()))
+                .filter(use -> calls.from(calls.targets(use).toList()).stream().anyMatch(one -> mentions(one) > 0))
+                .toList();
+        if (depth == 0 || hasLoop(method) || mentions(method) + onward.size() != 1) {
+            return false;
+        }
+        var callee = !onward.isEmpty() && onward.getFirst() instanceof Use.Call call
+                ? classes.ownMethod(call.target())
+                : null;
+        return onward.isEmpty() || (callee != null && isOnceIn(callee, depth - 1));
+    }
+
+    private long mentions(Method method) {
+        return method.model()
+                .code()
+                .orElseThrow()
+                .elementStream()
+                .filter(element -> element instanceof ConstantInstruction load
+                        && load.constantValue().equals(constant))
+                .count();
+    }
+
+    private static boolean hasLoop(Method method) {
+        var behind = new HashSet<Label>();
+        for (var element : method.model().code().orElseThrow()) {
+            if (element instanceof LabelTarget target) {
+                behind.add(target.label());
+            } else if (element instanceof BranchInstruction jump && behind.contains(jump.target())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
