@@ -43,7 +43,7 @@ final class Clinic {
                 final Rule noShow = on($.Visit.missed, visit -> { // before
                     mail(visit.id(), "We missed you");
                     sleep(days(90));
-                    mail(visit.id(), "Come back, fax " + db.get($.Chart, visit.id()).fax());
+                    mail(visit.id(), "Come back to " + db.get($.Chart, visit.id()).id());
                 });
                 final Rule walkIn = on($.Chart.walk, walk -> {
                     db.create($.Chart, new Chart(walk.id(), walk.zone(), /* fax */ null, new Chart.Address("Ulm"), 0));
@@ -107,7 +107,7 @@ final class Clinic {
             case FIELD_DROPPED ->
                 code.edit("@Nullable String fax, ", "")
                         .edit("/* fax */ null, ", "")
-                        .edit(", fax \" + db.get($.Chart, visit.id()).fax()", "\"");
+                        .edit(" to \" + db.get($.Chart, visit.id()).id()", "\"");
             case RECORD_MOVED ->
                 code.edit("public record Address(String city) {}", "")
                         .edit("Address address", "clinic.post.Address address")

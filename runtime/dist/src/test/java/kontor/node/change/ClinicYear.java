@@ -203,8 +203,8 @@ public final class ClinicYear {
         if (!cancels && patient.code("remind", now).has(Edit.STEP_AFTER_THE_SLEEP)) {
             mails.add("Bring your card");
         }
-        var fax = now.has(Edit.FIELD_DROPPED) ? "null" : "123";
-        mails.add(patient.code("noShow", now).has(Edit.FIELD_DROPPED) ? "Come back" : "Come back, fax " + fax);
+
+        mails.add(patient.code("noShow", now).has(Edit.FIELD_DROPPED) ? "Come back" : "Come back to " + patient.id);
         return mails;
     }
 
