@@ -8,7 +8,7 @@ import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
-import kontor.kernel.run.step.JointUndoSteps;
+import kontor.kernel.run.replay.EachLevels;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 
@@ -54,7 +54,7 @@ public final class Resumption implements Trial {
 
     /** Runs an attempt on the calling thread. Never returns. */
     public static void execute(Ticket ticket, RunHost host) {
-        JointUndoSteps.requireStillNeeded(ticket, host);
+        EachLevels.requireStillNeeded(ticket, host);
         var rule = host.model().rule(ticket.run().rule());
         if (rule != null && rule.flow().collect() != null) {
             StaleRetry.endIfOvertaken(ticket, rule, host);

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import kontor.kernel.message.Message;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.run.Undo;
 import kontor.kernel.shard.EachPage;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,28 @@ public final class EachLevels {
         this.ticket = ticket;
         for (var page = withParent(ticket.message(), host); page != null; page = page.within()) {
             levels.addFirst(page);
+        }
+    }
+
+    /** Ends a child that an operator retries after its parent's compensation. Its work and its undo could hit those of its successor. */
+    public static void requireStillNeeded(Ticket ticket, RunHost host) {
+        var run = ticket.run();
+        if (run.operations().isEmpty()
+                || !EachPage.isJoint(ticket.message())
+                || Undo.pending(ticket.steps()) > 0
+                || !host.hasStore()) {
+            return;
+        }
+        var page = Objects.requireNonNull(EachPage.in(ticket.message()));
+        boolean isOver = host.await(host.store().parked(page.parent())).stream()
+                .flatMap(parent -> parent.steps().stream())
+                .anyMatch(step -> step.index() > page.step() && StepKind.UNDONE.is(step));
+        if (isOver) {
+            host.finish(
+                    RunHost.Progress.NONE,
+                    new RunHost.End.Stopped(
+                            Code.BRANCH_STOPPED,
+                            "its parent " + page.parent() + " has been compensated; retry the parent instead"));
         }
     }
 

@@ -1,15 +1,11 @@
 package kontor.kernel.run.step;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Objects;
 import kontor.kernel.model.Json;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.StepKind;
-import kontor.kernel.run.Ticket;
-import kontor.kernel.run.Undo;
 import kontor.kernel.run.replay.Steps;
-import kontor.kernel.shard.EachPage;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.CompletedBranches;
@@ -30,28 +26,6 @@ public final class JointUndoSteps {
                     compensate(JointUndo.of(recorded), steps);
                 }
             });
-        }
-    }
-
-    /** Ends a child that an operator retries after its parent's compensation. Its work and its undo could hit those of its successor. */
-    public static void requireStillNeeded(Ticket ticket, RunHost host) {
-        var run = ticket.run();
-        if (run.operations().isEmpty()
-                || !EachPage.isJoint(ticket.message())
-                || Undo.pending(ticket.steps()) > 0
-                || !host.hasStore()) {
-            return;
-        }
-        var page = Objects.requireNonNull(EachPage.in(ticket.message()));
-        boolean isOver = host.await(host.store().parked(page.parent())).stream()
-                .flatMap(parent -> parent.steps().stream())
-                .anyMatch(step -> step.index() > page.step() && StepKind.UNDONE.is(step));
-        if (isOver) {
-            host.finish(
-                    RunHost.Progress.NONE,
-                    new RunHost.End.Stopped(
-                            Code.BRANCH_STOPPED,
-                            "its parent " + page.parent() + " has been compensated; retry the parent instead"));
         }
     }
 

@@ -7,6 +7,8 @@ import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Retention changes nothing that a run does. Under edits, a run has the effects of one release alone, or it stops visibly after the check has
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class DrawnLivesTest {
+    private static final Logger LOG = LoggerFactory.getLogger(DrawnLivesTest.class);
+
     /** A seed has about a hundred lives. In this one, open runs meet every kind of edit. */
     private static final int FIRST_SEED = 8;
 
@@ -27,12 +31,12 @@ class DrawnLivesTest {
             assertThat(oracles.pruned().pruned()).as("pruned messages").isPositive();
             for (var finding : oracles.findings()) {
                 var summary = "-Dkontor.seed=" + seed + " " + finding.summary();
-                System.out.println(summary + "\n" + finding.story());
+                LOG.warn("{}\n{}", summary, finding.story());
                 failures.put(summary, finding.story());
             }
             moves.addAll(oracles.pruned().moves());
         });
-        System.out.println(moves);
+        LOG.warn("{}", moves);
 
         assertThat(failures)
                 .withFailMessage(() -> "%d lives fail:\n%s\nThe first:\n%s"
