@@ -21,16 +21,12 @@ public final class Constraints {
     }
 
     private static String signature(Shape shape) {
-        return switch (shape) {
-            case Shape.ListOf(var element) -> signature(element);
-            case Shape.MapOf(var element) -> signature(element);
-            case Shape.Struct struct ->
-                struct.fields().stream()
+        return DataUse.element(shape) instanceof Shape.Struct struct
+                ? struct.fields().stream()
                         .filter(field -> !signature(field).isEmpty())
                         .map(field -> "{" + field.name() + signature(field) + "}")
-                        .collect(Collectors.joining());
-            default -> "";
-        };
+                        .collect(Collectors.joining())
+                : "";
     }
 
     /** Reports the dotted path and the annotation of each constraint that a field's value breaks on its own. */
@@ -43,19 +39,10 @@ public final class Constraints {
         if (value.isNumber() && field.form() instanceof DecimalsForm form) {
             form.check(value, "", _ -> broken.accept(path, "@Decimals(" + form.places() + ")"));
         }
-        check(field.shape(), value, path, broken);
-    }
-
-    private static void check(Shape shape, JsonNode value, String path, BiConsumer<String, String> broken) {
-        switch (shape) {
-            case Shape.ListOf(var element) -> value.forEach(one -> check(element, one, path, broken));
-            case Shape.MapOf(var element) -> value.forEach(one -> check(element, one, path, broken));
-            case Shape.Struct struct ->
-                struct.fields()
-                        .forEach(field -> check(field, value.path(field.name()), path + "." + field.name(), broken));
-            default -> {
-                // It has no components.
-            }
+        if (DataUse.element(field.shape()) instanceof Shape.Struct struct) {
+            DataUse.elements(field.shape(), value)
+                    .forEach(record -> struct.fields()
+                            .forEach(part -> check(part, record.path(part.name()), path + "." + part.name(), broken)));
         }
     }
 }

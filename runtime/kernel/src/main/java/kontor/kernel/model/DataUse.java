@@ -1,8 +1,10 @@
 package kontor.kernel.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +77,15 @@ public record DataUse(
             case Shape.ListOf(var inner) -> element(inner);
             case Shape.MapOf(var inner) -> element(inner);
             default -> shape;
+        };
+    }
+
+    /** Returns the values inside any lists and maps, which have the shape {@link #element}. */
+    public static Stream<JsonNode> elements(Shape shape, JsonNode value) {
+        return switch (shape) {
+            case Shape.ListOf(var inner) -> value.valueStream().flatMap(one -> elements(inner, one));
+            case Shape.MapOf(var inner) -> value.valueStream().flatMap(one -> elements(inner, one));
+            default -> Stream.of(value);
         };
     }
 

@@ -101,6 +101,11 @@ public record FieldMigration(String name, String field, Set<String> reads, Lambd
         }
     }
 
+    /** Returns what the field would get if the record had no value for it; a missing node if none can be computed. */
+    public JsonNode recompute(Shape.Struct shape, ObjectNode record) {
+        return supply(shape, record.deepCopy().without(field)).path(field);
+    }
+
     // Null is a value of an optional field, and of a personal one after an erasure.
     private static boolean lacks(Shape.Struct shape, ObjectNode record, String name) {
         var field = shape.field(name);

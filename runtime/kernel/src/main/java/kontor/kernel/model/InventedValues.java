@@ -54,19 +54,11 @@ public final class InventedValues {
 
     private static Stream<JsonNode> recordsAt(Shape shape, JsonNode data, String path) {
         var names = path.split("\\.", 2);
-        var records = elements(shape, data).filter(JsonNode::isObject);
+        var records = DataUse.elements(shape, data).filter(JsonNode::isObject);
         var inner = Objects.requireNonNull(DataUse.fieldAt(shape, names[0])).shape();
         return names.length == 1
                 ? records
                 : records.flatMap(record -> recordsAt(inner, record.path(names[0]), names[1]));
-    }
-
-    private static Stream<JsonNode> elements(Shape shape, JsonNode value) {
-        return switch (shape) {
-            case Shape.ListOf(var inner) -> value.valueStream().flatMap(one -> elements(inner, one));
-            case Shape.MapOf(var inner) -> value.valueStream().flatMap(one -> elements(inner, one));
-            default -> Stream.of(value);
-        };
     }
 
     private static @Nullable Kind kindOf(DataUse.Component component, JsonNode record) {
@@ -77,15 +69,16 @@ public final class InventedValues {
         }
         var migration = FieldMigration.of(field);
         if (migration != null && Equivalence.test(value, Misfits.zero(component.owner(), field))) {
-            var filled = migration.supply(
-                    component.owner(), record.<ObjectNode>deepCopy().without(field.name()));
-            return Equivalence.test(value, filled.path(field.name())) ? null : Kind.UNFILLED;
+            return Equivalence.test(value, migration.recompute(component.owner(), (ObjectNode) record))
+                    ? null
+                    : Kind.UNFILLED;
         }
         if (value.isNull()) {
             return field.required() && !component.owner().isPersonal(field) ? Kind.NULL : null;
         }
         return isKeptBy(component.owner().declaredType(field), value)
-                        && elements(field.shape(), value).allMatch(one -> holds(DataUse.element(field.shape()), one))
+                        && DataUse.elements(field.shape(), value)
+                                .allMatch(one -> holds(DataUse.element(field.shape()), one))
                 ? null
                 : Kind.ALTERED;
     }

@@ -85,10 +85,8 @@ final class MigrationCheck {
 
     // During a rollback, code without the field may have changed its inputs.
     private void noteIfStale(FieldMigration migration, ObjectNode row) {
-        var computed = migration
-                .supply(noun.shape(), row.deepCopy().without(migration.field()))
-                .get(migration.field());
-        if (computed != null && !Equivalence.test(computed, row.path(migration.field()))) {
+        var computed = migration.recompute(noun.shape(), row);
+        if (!computed.isMissingNode() && !Equivalence.test(computed, row.path(migration.field()))) {
             stale.computeIfAbsent(migration.field(), _ -> new RowTally()).add(row, "");
         }
     }

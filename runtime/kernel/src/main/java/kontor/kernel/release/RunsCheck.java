@@ -32,6 +32,7 @@ final class RunsCheck {
     private final Set<String> staying = new LinkedHashSet<>();
     private final Map<Map.Entry<String, String>, Long> futileWaits = new LinkedHashMap<>();
     private final Set<String> stale = new LinkedHashSet<>();
+    private final Set<String> stayingReleases = new LinkedHashSet<>();
     private long moves;
     private long stays;
     private long blocked;
@@ -53,8 +54,10 @@ final class RunsCheck {
         var ownObstacle = ownCodeObstacle(open.run());
         if (ownObstacle == null) {
             stays++;
-            stale.addAll(UsedComponents.staleFills(
-                    store.manifest(model.releaseOf(open.run())), described(open.run()), model));
+            var release = model.releaseOf(open.run());
+            if (stayingReleases.add(release)) {
+                stale.addAll(UsedComponents.staleFills(store.manifest(release), described(open.run()), model));
+            }
             staying.add(obstacle.get());
         } else {
             blocked++;
