@@ -71,6 +71,8 @@ class TracesIT {
             var churn = awaitRun(node, "Shop.churn", "sleeping");
             collector.await("of the first try", span -> span.name().equals("attempt Shop.churn"));
 
+            // The kill loses every span that has not been exported.
+            collector.await("of the request", span -> span.name().equals("Subscription.cancelled"));
             node.kill();
             node.restart();
             assertThat(node.post("/runs/" + churn + "/wake", "").statusCode()).isBetween(200, 202);
