@@ -22,14 +22,18 @@ class RecordedTokensTest {
             Sources.of("desk", "Desk").type("desk.Client", """
                     @Noun public record Client(String id, String reversed) {
                         @Verb("joined") public record Job(@Subject String id, String code) {}
+                        @Verb(reply = Link.class) public record Invite(String id) {}
+                        public record Link(String url, long pin) {}
                     }""").type("desk.Desk", """
                     public final class Desk implements Business {
                         static String reversed(String text) { return new StringBuilder(text).reverse().toString(); }
+                        final Rule invite = on($.Client.invite, it -> new Client.Link("/" + user.newToken(), Long.parseLong(user.newCode(11))));
                         final Rule join = on($.Client.joined, job -> {
                             var token = user.newToken();
                             var code = user.newCode(11);
                             all(List.of(1), atOnce(1), one -> { db.find($.Client, token); });
                             db.count($.Client, where($.Client.reversed.is("x%20" + code)));
+                            step("number", Long.class, key -> Long.parseLong(code));
                             step("text", String.class, key -> "sent " + code);
                             db.create($.Client, new Client(job.id(), reversed(token + " " + code)));
                             sleep(days(1));
@@ -99,6 +103,11 @@ class RecordedTokensTest {
                     .hasMessageContainingAll("cannot tell", "as an administrator");
             assertThat(backtest(root)).contains("2 runs: no difference.").doesNotContain("@Secret");
             assertThat(backtest(reader)).contains("reads a @Secret result");
+
+            var link = root.post("/verbs/Client.invite", "{'id':'b'}").json();
+            assertHidden(reader, new String[] {
+                link.findValue("url").asText(), link.findValue("pin").asText()
+            });
         }
         try (var site = new Ticketing(folder, DESK.edit("\"old\"", "\"new\""), "")) {
             site.root().post("/runs/" + run + "/wake", "");

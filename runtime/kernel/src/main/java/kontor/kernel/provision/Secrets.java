@@ -3,8 +3,8 @@ package kontor.kernel.provision;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.net.URLEncoder;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,9 @@ public final class Secrets {
     private final Map<String, Supplier<String>> sources;
     /** The longest first, so that a secret that contains another is struck whole. */
     private volatile List<Spelling> spellings = List.of();
+
+    /** The names of secret numbers. As doubles, they are equal however they are written. */
+    private final Map<Double, String> numbers = new ConcurrentHashMap<>();
 
     /** One way of writing a value of a secret. */
     private record Spelling(String name, String text, Pattern pattern) {
@@ -81,17 +85,24 @@ public final class Secrets {
     public synchronized void hide(String name, String value) {
         if (spellings.stream()
                 .noneMatch(one -> one.name().equals(name) && one.text().equals(value))) {
-            var all = new ArrayList<>(spellings);
-            spell(value).forEach(text -> all.add(Spelling.of(name, text)));
-            all.sort(Comparator.comparingInt(one -> -one.text().length()));
-            spellings = List.copyOf(all);
+            add(spell(value).stream().map(text -> Spelling.of(name, text)));
         }
     }
 
     /** Strikes a random value from now on, also inside a longer word, where it is hardly by accident. */
     public synchronized void hideEverywhere(String name, String value) {
-        spellings = Stream.concat(
-                        spellings.stream(), Stream.of(new Spelling(name, value, Pattern.compile(Pattern.quote(value)))))
+        add(Stream.of(new Spelling(name, value, Pattern.compile(Pattern.quote(value)))));
+    }
+
+    /** Strikes a number from now on, as a number of JSON and as a word. */
+    public synchronized void hideNumber(String name, BigDecimal value) {
+        hide(name, value.toPlainString());
+        numbers.put(value.doubleValue(), name);
+    }
+
+    private void add(Stream<Spelling> more) {
+        spellings = Stream.concat(spellings.stream(), more)
+                .sorted(Comparator.comparingInt(one -> -one.text().length()))
                 .toList();
     }
 
@@ -124,13 +135,17 @@ public final class Secrets {
             if (result.contains(spelling.text())) {
                 result = spelling.pattern()
                         .matcher(result)
-                        .replaceAll(Matcher.quoteReplacement("[secret " + spelling.name() + "]"));
+                        .replaceAll(Matcher.quoteReplacement(placeholder(spelling.name())));
             }
         }
         return result;
     }
 
-    /** Like {@link #struck}, for all texts and member names of a value. */
+    private static String placeholder(String name) {
+        return "[secret " + name + "]";
+    }
+
+    /** Like {@link #struck}, for all texts, numbers and member names of a value. */
     public JsonNode struckIn(JsonNode value) {
         if (isEmpty()) {
             return value;
@@ -142,6 +157,9 @@ public final class Secrets {
         }
         if (value.isArray()) {
             return Json.list().addAll(value.valueStream().map(this::struckIn).toList());
+        }
+        if (value.isNumber() && numbers.get(value.doubleValue()) instanceof String name) {
+            return Json.of(placeholder(name));
         }
         return value.isTextual() ? Json.of(struck(value.textValue())) : value;
     }

@@ -1,9 +1,11 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
@@ -19,6 +21,9 @@ public final class RandomTokens {
     private static final String TOKEN = "keys.token";
     private static final String CODE = "keys.code";
     private static final int TOKEN_BYTES = 16;
+
+    /** A number below 1,000 also occurs as an index or in a time, where striking it would damage the record and give the code away. */
+    private static final Pattern DISTINCT_NUMBER = Pattern.compile("0*[1-9][0-9]{3,}");
 
     private RandomTokens() {}
 
@@ -59,6 +64,9 @@ public final class RandomTokens {
                 secrets.hide("token", value.textValue());
             } else {
                 secrets.hideEverywhere("code", value.textValue());
+                if (DISTINCT_NUMBER.matcher(value.textValue()).matches()) {
+                    secrets.hideNumber("code", new BigDecimal(value.textValue()));
+                }
             }
         }
     }

@@ -3,6 +3,7 @@ package kontor.kernel.provision;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import kontor.kernel.model.Json;
+import kontor.kernel.run.RandomTokens;
 import kontor.seeds.SeededTest;
 import org.junit.jupiter.api.Test;
 
@@ -78,5 +80,26 @@ class SecretsTest {
         var result = Json.parse("[{\"the-long-secret\":1}]");
 
         assertThat(of("the-long-secret").foundIn(result, Set.of())).contains("key");
+    }
+
+    @Test
+    void aCodeThatContainsAnEarlierOneIsStruckWhole() {
+        var secrets = new Secrets(Map.of());
+        secrets.hideEverywhere("short", "123456");
+        secrets.hideEverywhere("long", "12345678");
+
+        assertThat(secrets.struck("x12345678")).isEqualTo("x[secret long]");
+    }
+
+    @Test
+    void aCodeIsStruckAsANumberWhichHasNoLeadingZeros() {
+        var secrets = new Secrets(Map.of());
+        RandomTokens.hide("keys.code", Json.of("042917"), secrets);
+        RandomTokens.hide("keys.code", Json.of("000001"), secrets);
+
+        assertThat(secrets.struckIn(Json.parse("[42917, 42917.0, \"pin 42917\", 429170, 1]"))
+                        .valueStream()
+                        .map(JsonNode::asText))
+                .containsExactly("[secret code]", "[secret code]", "pin [secret code]", "429170", "1");
     }
 }

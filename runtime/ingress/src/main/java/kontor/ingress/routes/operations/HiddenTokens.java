@@ -35,6 +35,17 @@ final class HiddenTokens {
         return draws.isEmpty() ? view : struck(draws, Bodies.tree(view));
     }
 
+    /** Returns a list of runs as people see it. Only a result can hold a value, since errors are recorded without them. */
+    JsonNode inList(RunsRoutes.Runs runs) {
+        var tree = Bodies.tree(runs);
+        for (var item : tree.path("items")) {
+            if (item instanceof ObjectNode run && run.hasNonNull("result")) {
+                run.set("result", struck(drawsOf(run.path("id").asText()), run.path("result")));
+            }
+        }
+        return tree;
+    }
+
     /** Changes the recorded runs anywhere in a tree, unless the caller is an administrator. Returns the tree. */
     JsonNode inRecords(JsonNode tree) {
         if (administers) {

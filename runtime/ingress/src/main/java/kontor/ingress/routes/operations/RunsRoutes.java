@@ -192,7 +192,7 @@ public final class RunsRoutes {
         var runs = page.items().stream()
                 .filter(run -> subject == null || subject.equals(run.subject()) || !branches.isBranch(run))
                 .map(new RunViews(filter)::listed);
-        return Reply.json(200, new Runs(runs.toList(), page.cursor()));
+        return Reply.json(200, new HiddenTokens(context, call).inList(new Runs(runs.toList(), page.cursor())));
     }
 
     private Reply states(Call call) {
