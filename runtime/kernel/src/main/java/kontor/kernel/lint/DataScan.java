@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Analyses each rule when it is first asked about. Thread-safe. */
 final class DataScan implements RuleAnalysis {
+    /** A rule may compute the name of a template from its data. */
+    private static final int MAX_TEMPLATES = 1_000;
 
     private final Model model;
     private final RuleFacts facts;
@@ -259,6 +261,9 @@ final class DataScan implements RuleAnalysis {
 
     @Override
     public @Nullable String template(String file) {
+        if (templates.size() > MAX_TEMPLATES) {
+            templates.clear();
+        }
         return templates
                 .computeIfAbsent(
                         file,

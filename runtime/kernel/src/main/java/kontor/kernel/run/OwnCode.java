@@ -12,6 +12,7 @@ import kontor.kernel.file.FileStore;
 import kontor.kernel.guard.StackTraces;
 import kontor.kernel.guard.Thrown;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
@@ -19,7 +20,6 @@ import kontor.kernel.run.replay.Excerpts;
 import kontor.kernel.run.replay.Values;
 import kontor.kernel.run.step.FilesOfStep;
 import kontor.kernel.run.step.OwnStep;
-import kontor.kernel.run.step.ResultShape;
 import kontor.kernel.run.step.StepResults;
 import kontor.sdk.KontorException;
 import kontor.sdk.Lambdas.Opener;
@@ -242,7 +242,7 @@ public final class OwnCode extends InsideStep {
 
     /** Returns a result without its secret components, as it is recorded. */
     public JsonNode withoutSecrets(JsonNode result) {
-        return new ResultShape(step.type()).withoutSecrets(result);
+        return SecretParts.without(step.type(), result);
     }
 
     /** Turns what a body has thrown into the text that is recorded. */

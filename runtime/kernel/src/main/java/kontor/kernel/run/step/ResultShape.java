@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Stream;
 import kontor.kernel.model.Migrations;
 import kontor.kernel.model.Model;
-import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
@@ -13,11 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the annotations of a step's result class, which another release may have recorded in another form. */
 public final class ResultShape {
-    private final Class<?> type;
     private final Shape shape;
 
     public ResultShape(Class<?> type) {
-        this.type = type;
         this.shape = of(type);
     }
 
@@ -35,11 +32,6 @@ public final class ResultShape {
 
     Shape shape() {
         return shape;
-    }
-
-    /** Returns a result as it is recorded: without its {@code @Secret} components. */
-    public JsonNode withoutSecrets(JsonNode value) {
-        return SecretParts.without(type, value);
     }
 
     /** Returns a recorded result in today's names, with today's defaults and migrations. */

@@ -20,6 +20,7 @@ import kontor.kernel.Limits;
 import kontor.kernel.model.DataClass;
 import kontor.kernel.model.Equivalence;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.SecretParts;
 import kontor.kernel.model.Sizes;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -66,7 +67,7 @@ public final class StepResults {
         try {
             json = Json.parseOwn(Json.bytes(json));
             problem = difference(result, Json.as(json, type), json);
-            var recorded = new ResultShape(type).withoutSecrets(json);
+            var recorded = SecretParts.without(type, json);
             if (!recorded.equals(json)) {
                 Json.as(recorded, type);
             }
