@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import kontor.kernel.release.ChangeReport;
+import kontor.node.Businesses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,18 @@ class DoubtfulFillsTest {
 
     private static List<String> objections(ChangeReport report) {
         return report.data().stream().map(ChangeReport.Data::line).toList();
+    }
+
+    private String backtest(Operator bank, String since, Sources next) {
+        return kontor(
+                        "backtest",
+                        "--since",
+                        since,
+                        "--business",
+                        next.jar(folder).toString(),
+                        "--url",
+                        bank.url())
+                .toString();
     }
 
     @Test
@@ -81,6 +95,27 @@ class DoubtfulFillsTest {
     }
 
     @Test
+    void anEditInALibraryCountsAsAnEditOfTheFunction() throws Exception {
+        try (var stage = withLoan(Lender.FIRST)) {
+            var bank = stage.operator();
+            bank.awaitState(bank.send("Loan.granted", "{'id':'b'}"), "sleeping");
+            stage.node().deploy(withLibrary(100));
+
+            assertThatThrownBy(() -> stage.node().deploy(withLibrary(10)))
+                    .hasMessageContaining("Lender.rate was edited");
+        }
+    }
+
+    private Businesses withLibrary(int factor) {
+        var library = new Sources(Map.of("org/rates/Rates.java", """
+                package org.rates;
+                public class Rates { public static int points(int percent) { return percent * Scale.factor; } }
+                class Scale { static int factor = %d; }""".formatted(factor))).library(folder);
+        var business = Lender.SECOND.edit("loan.percent() * 100", "org.rates.Rates.points(loan.percent())");
+        return Businesses.load(List.of(business.jarUsing(folder, List.of(library)), library));
+    }
+
+    @Test
     void nothingIsComputedFromAnErasedNumber() throws Exception {
         var first = Lender.FIRST
                 .edit("@Personal String name", "@Personal int age")
@@ -100,19 +135,23 @@ class DoubtfulFillsTest {
             var run = bank.send("Loan.promised", "{'id':'after'}");
             bank.awaitState(run, "sleeping");
 
-            var edited = required.edit("var all =", "db.find($.Borrower, \"baby\"); var all =")
-                    .jar(folder)
-                    .toString();
-            assertThat(kontor("backtest", "--since", since, "--business", edited, "--url", bank.url())
-                            .toString())
+            assertThat(backtest(bank, since, required.edit("var all =", "db.find($.Borrower, \"baby\"); var all =")))
                     .contains("cannot tell whether the personal values");
+            assertThat(backtest(bank, since, required))
+                    .contains("cannot tell", "Lender.promise: 'minor'", "may be erased");
             assertThatThrownBy(() -> stage.deploy(required)).hasMessageContainingAll("erased", "@Nullable", "('bob')");
-            var report = stage.deploy(required.edit("boolean minor", "@Nullable Boolean minor"));
+            var optional = required.edit("boolean minor", "@Nullable Boolean minor");
+            var report = stage.deploy(optional);
 
             assertThat(bank.get("/db/Borrower/baby").at("/state/minor").asBoolean())
                     .isTrue();
             assertThat(bank.get("/db/Borrower/bob").at("/state/minor").isNull()).isTrue();
             assertThat(report.lines()).anyMatch(line -> line.matches(".*promise: 0 move, 1 stay.*erased person.*"));
+
+            var later = Instant.now().toString();
+            bank.awaitState(bank.send("Loan.promised", "{'id':'later'}"), "sleeping");
+            assertThat(backtest(bank, later, optional.edit("plus(1)", "plus(2)")))
+                    .contains("no difference");
         }
     }
 

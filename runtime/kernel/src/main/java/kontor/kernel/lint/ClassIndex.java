@@ -1,15 +1,21 @@
 package kontor.kernel.lint;
 
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /** The hierarchy and the methods of the classes of a release, its libraries too. */
@@ -108,5 +114,23 @@ final class ClassIndex {
     @Nullable
     Method ownMethod(MethodKey key) {
         return isOwn(key.owner()) ? resolve(key) : null;
+    }
+
+    /** Returns a hash of the library classes among these, and of all that they refer to. */
+    String hashOfLibraries(Collection<String> roots) {
+        var hashes = new TreeMap<String, String>();
+        var waiting = new ArrayDeque<>(roots);
+        while (!waiting.isEmpty()) {
+            var name = waiting.remove();
+            if (!hashes.containsKey(name) && !isOwn(name) && type(name) instanceof ClassModel type) {
+                hashes.put(name, Ids.hash(HexFormat.of().formatHex(Objects.requireNonNull(files.bytes(name)))));
+                for (var entry : type.constantPool()) {
+                    if (entry instanceof ClassEntry other) {
+                        waiting.add(other.asInternalName());
+                    }
+                }
+            }
+        }
+        return Ids.hash(hashes.toString());
     }
 }

@@ -30,9 +30,19 @@ final class MigrationScan {
                 .map(Method::key)
                 .map(key -> Fingerprint.of(new ReachableCode(classes::type, key.owner(), key.name(), key.descriptor())))
                 .collect(Collectors.joining());
+        var used = new TreeSet<>(Set.of(owner));
+        uses.withInitialisers(methods).forEach(method -> uses.of(method).forEach(use -> used.add(ownerOf(use))));
         return new Migrations.Scanned(
                 body == null || methods.isEmpty() ? null : reads(record, methods, classes, uses),
-                Ids.hash(instructions, uses.constantsOf(methods)));
+                Ids.hash(instructions, uses.constantsOf(methods), classes.hashOfLibraries(used)));
+    }
+
+    private static String ownerOf(Use use) {
+        return switch (use) {
+            case Use.Call call -> call.target().owner();
+            case Use.Lambda lambda -> ownerOf(lambda.call());
+            case Use.Read read -> read.field().owner();
+        };
     }
 
     /** Returns null if the record reaches code that cannot be followed. */

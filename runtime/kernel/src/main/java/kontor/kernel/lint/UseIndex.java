@@ -43,8 +43,8 @@ final class UseIndex {
                 .toList();
     }
 
-    /** Returns a hash of the constants in some methods, and in the initialisers of the classes whose fields they read. */
-    String constantsOf(List<Method> code) {
+    /** Returns some methods, and the initialisers of the own classes whose fields they read. */
+    List<Method> withInitialisers(List<Method> code) {
         var methods = new ArrayList<>(code);
         methods.addAll(methods.stream()
                 .flatMap(method -> of(method).stream())
@@ -54,7 +54,12 @@ final class UseIndex {
                 .filter(owner -> classes.isOwn(owner) && !owner.contains("/$"))
                 .flatMap(owner -> initialisers(owner).stream())
                 .toList());
-        return Ids.hash(methods.stream()
+        return methods;
+    }
+
+    /** Returns a hash of the constants in some methods, and in the initialisers of the classes whose fields they read. */
+    String constantsOf(List<Method> code) {
+        return Ids.hash(withInitialisers(code).stream()
                 .flatMap(method -> method.model().code().orElseThrow().elementStream())
                 .flatMap(element -> element instanceof ConstantInstruction load
                         ? Stream.of(load.constantValue().toString())

@@ -25,6 +25,9 @@ public interface Precedent {
     /** Reports that the rule's own code reads a secret that the copy lacks. */
     default void lacksSecret() {}
 
+    /** Reports that the rule reads a component which a migration may have computed from an erased value. */
+    default void mayReadErased(String component) {}
+
     /** Returns the time at which a run continues after a step that has suspended it until {@code ended}. */
     default Instant continued(String run, int index, Instant ended) {
         return ended;

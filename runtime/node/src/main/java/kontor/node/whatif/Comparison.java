@@ -109,6 +109,10 @@ final class Comparison implements Copy.Script {
         return edit.concerns(recorded);
     }
 
+    boolean addsMigration() {
+        return edit.addsMigration;
+    }
+
     /** Whether the edit explains that a run is combined with other messages than in production. Otherwise timing does. */
     boolean explainsGrouping(RunRecord run, @Nullable OpenRun twin) {
         return findings.hasReachedMessages(run.type()) || (twin != null && edit.regroups(twin.run()));

@@ -16,6 +16,9 @@ import kontor.kernel.run.RunRecord;
 
 /** Says where the code of a backtest may behave differently from the code that has run. */
 final class Edit {
+    /** Whether the code has a migration that production lacks. */
+    final boolean addsMigration;
+
     private final Model model;
     private final Recording recording;
     private final Inventory inventory;
@@ -28,6 +31,7 @@ final class Edit {
         this.model = model;
         this.recording = recording;
         this.inventory = inventory;
+        this.addsMigration = model.nouns().stream().anyMatch(inventory.catalog()::lacksMigrationOf);
         this.isDeployed = inventory.catalog().isNewest(model.release());
         var deployed = inventory
                 .catalog()

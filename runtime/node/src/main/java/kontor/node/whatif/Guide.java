@@ -41,4 +41,7 @@ interface Guide {
 
     /** Reports that the rule's own code reads a secret of a result, which the copy lacks. */
     void lacksSecret();
+
+    /** Reports that the rule reads a component which a migration may have computed from an erased value. */
+    default void mayReadErased(String component) {}
 }

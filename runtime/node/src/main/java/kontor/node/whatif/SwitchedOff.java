@@ -120,6 +120,11 @@ final class SwitchedOff implements Outside {
         }
 
         @Override
+        public void mayReadErased(String component) {
+            guide.mayReadErased(component);
+        }
+
+        @Override
         public Instant continued(String run, int index, Instant ended) {
             return script.continued(run, index, ended);
         }

@@ -223,6 +223,15 @@ final class Trace implements Guide {
         }
     }
 
+    // Where production has read the component too, the record has its true value.
+    @Override
+    public void mayReadErased(String component) {
+        if (twin == null || standing.isAffected() || comparison.addsMigration() || comparison.isRewritten(twin.run())) {
+            findings.skipped(rule, "'" + component + "', whose migration reads personal values that may be erased");
+            standing = standing.guessed();
+        }
+    }
+
     @Override
     public void lacksSecret() {
         standing = standing.doubted(Reason.SECRET);

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.kernel.model.DataUse;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.FieldMigration;
 import kontor.kernel.model.InventedValues;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Misfits;
@@ -18,6 +19,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.VerbModel;
+import kontor.kernel.run.Precedent;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.SecretResults;
@@ -42,18 +44,25 @@ public final class ReadData {
     private final RunJournal journal;
     private final boolean isOldRelease;
     private final boolean mayHaveMoved;
+    private final Precedent precedent;
+    private final boolean simulatesMigration;
     private @Nullable DataUse use;
 
     /** The required components that the run's data lacks, and that it may give to a template. */
     private final Set<DataUse.Component> lacking = new LinkedHashSet<>();
 
-    ReadData(Model code, RuleModel rule, RunJournal journal, boolean isOldRelease, RunRecord run) {
+    ReadData(Model code, RuleModel rule, RunJournal journal, boolean isOldRelease, RunRecord run, Precedent precedent) {
         // A row or a branch replays the steps of its parent, whose moves it does not know.
         this.mayHaveMoved = run.row() != null || !run.release().moves().isEmpty();
         this.code = code;
         this.rule = rule;
         this.journal = journal;
         this.isOldRelease = isOldRelease;
+        this.precedent = precedent;
+        this.simulatesMigration = precedent.isInCopy()
+                && code.nouns().stream()
+                        .flatMap(noun -> noun.fields().stream())
+                        .anyMatch(field -> FieldMigration.of(field) != null);
     }
 
     private DataUse use() {
@@ -63,8 +72,19 @@ public final class ReadData {
         return use;
     }
 
+    // A copy gives recorded data to new code without a trial.
+    private void noteErased(Supplier<Shape> ofData, JsonNode data) {
+        if (simulatesMigration) {
+            var shape = ofData.get();
+            InventedValues.in(shape, data, use().in(shape))
+                    .filter(found -> found.kind() == InventedValues.Kind.ERASED)
+                    .forEach(found -> precedent.mayReadErased(found.component().path()));
+        }
+    }
+
     // A stored row may lack a nullable or nested component without any move, and all runs read it alike.
     private void noteLacking(Supplier<Shape> ofData, JsonNode data, boolean isRow) {
+        noteErased(ofData, data);
         var own = mayHaveMoved || journal.triesOtherCode() ? code.analysis().dataOf(rule.name()) : DataUse.NONE;
         if (!own.mailed().isEmpty()) {
             var shape = ofData.get();
@@ -108,7 +128,8 @@ public final class ReadData {
 
     /** Checks the message that began the run, or one of its batch. */
     public void payload(String type, JsonNode data) {
-        if ((mayHaveMoved || journal.triesOtherCode()) && code.verb(type) instanceof VerbModel verb) {
+        if ((mayHaveMoved || simulatesMigration || journal.triesOtherCode())
+                && code.verb(type) instanceof VerbModel verb) {
             noteLacking(verb::shape, data, false);
             if (journal.triesOtherCode()) {
                 refuse("its message", findings(verb.shape(), data));

@@ -85,7 +85,7 @@ public final class Steps {
         this.levels = new EachLevels(ticket, host);
         this.journal = new RunJournal(ticket, rule.name(), levels, host, code, trial);
         this.calls = new CallAttempts(ticket, host, journal);
-        this.data = new ReadData(code, rule, journal, isOldRelease(), ticket.run());
+        this.data = new ReadData(code, rule, journal, isOldRelease(), ticket.run(), host.precedent());
         this.arguments = new ArgumentCheck(code, rule, journal);
         this.now = levels.startedAt();
         this.chain = new ChainDepth(ticket.message().depth());
