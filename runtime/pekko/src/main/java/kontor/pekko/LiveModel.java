@@ -9,6 +9,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.setup.Setup;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,12 @@ public final class LiveModel extends Setup {
 
         /** Completes when the node has caught up with the deployment that was in the store at the time of the call. */
         CompletionStage<Void> catchUp();
+
+        /** Whether any release that the store has at this moment may use transactions. Blocks. */
+        @ApiStatus.Internal
+        default boolean mayTransact() {
+            return true;
+        }
 
         /** The settings, secrets and resources of the releases. */
         default Provisions provisions() {
@@ -60,7 +67,7 @@ public final class LiveModel extends Setup {
     }
 
     /** For a node that stores no releases. */
-    private static final class None implements Releases {
+    static class None implements Releases {
         @Override
         public Model load(String id, Model newest) {
             throw new KontorException(Code.RELEASE_NOT_LOADED, "the release " + id + " is not kept");

@@ -53,7 +53,17 @@ final class WholeReads {
         if (hasOlderNode()) {
             return read.get();
         }
-        return attempt(noun, marks(noun), read).orElseGet(() -> Futures.await(enqueue(noun, read)));
+        var before = marks(noun);
+        return (before.isComplete() ? attempt(noun, before, read) : withoutTransactions(read))
+                .orElseGet(() -> Futures.await(enqueue(noun, read)));
+    }
+
+    // It asks again, because any node may deploy a release during the read.
+    private <T> Optional<T> withoutTransactions(Supplier<T> read) {
+        var releases = node.models().releases();
+        return releases.mayTransact()
+                ? Optional.empty()
+                : Optional.of(read.get()).filter(_ -> !releases.mayTransact());
     }
 
     /** Returns whether the listeners of this node have been told of all writes and erasures so far. */

@@ -64,7 +64,13 @@ final class FaultyNode implements AutoCloseable {
     private final NodeSettings settings;
     private final CountingMeters meters = new CountingMeters();
     final SlowConnector slow = new SlowConnector();
-    final LiveModel models = new LiveModel(MODEL);
+    volatile boolean mayTransact = true;
+    final LiveModel models = new LiveModel(MODEL, new LiveModel.None() {
+        @Override
+        public boolean mayTransact() {
+            return mayTransact;
+        }
+    });
     private PekkoNode node;
 
     private FaultyNode(Path folder, NodeSettings settings) {

@@ -25,6 +25,27 @@ final class WholeReadsTest {
     }
 
     @Test
+    void aStoppedShardDelaysAReadOnlyIfSomeReleaseMayUseTransactions() {
+        try (var node = FaultyNode.open(folder)) {
+            node.mayTransact = false;
+            int starts = node.store().calls("shard");
+            node.store().fail("shard");
+            node.store().refuse(_ -> true);
+            node.submit(List.of(Pantry.message("poured", "cask", 1)));
+            FaultyNode.await("a failed restart", () -> node.store().calls("shard") > starts);
+
+            assertThat(node.gateway().betweenTransactions("Member", node::members))
+                    .isEmpty();
+            assertThatThrownBy(() -> node.gateway().betweenTransactions("Member", () -> {
+                        node.mayTransact = true;
+                        return node.members();
+                    }))
+                    .hasMessageContaining("a shard is not running");
+            node.store().heal();
+        }
+    }
+
+    @Test
     void aReadIsRepeatedIfATransactionBeginsAndEndsDuringIt() {
         try (var node = FaultyNode.open(folder)) {
             node.ran(Pantry.message("poured", "cask", 1));

@@ -1,5 +1,6 @@
 package kontor.node.release;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     private final ReleaseStore releases;
     private final StoreInventory inventory;
     private final ReleaseLoader loader;
+    private final TransactionUse transactions;
     private final LiveModel live;
     private final Provisions provisions;
     private final ServedFiles files;
@@ -125,6 +127,7 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
         this.inventory =
                 new StoreInventory(store, releases, true, config.provisions().names());
         this.loader = new ReleaseLoader(releases, config.data());
+        this.transactions = new TransactionUse(loader);
         this.resources = new ResourceStarter(provisions, executesSteps);
         var start = start(first, admit, replacing);
         var result = start.result();
@@ -346,6 +349,16 @@ public final class Deployments implements LiveModel.Releases, Renderer, AutoClos
     @Override
     public Model load(String id, Model newest) {
         return loader.model(id, newest);
+    }
+
+    @Override
+    public boolean mayTransact() {
+        try {
+            return transactions.isPossibleIn(releases.read().catalog());
+        } catch (KontorException | UncheckedIOException e) {
+            LOG.debug("the releases cannot be searched for transactions", e);
+            return true;
+        }
     }
 
     @Override

@@ -116,7 +116,7 @@ final class ReleaseLoader {
     }
 
     /** Returns a release's jars as local files. */
-    List<JarCopy> jars(String id) {
+    synchronized List<JarCopy> jars(String id) {
         return entry(id).jars().stream()
                 .map(jar -> new JarCopy(jar.name(), file(jar), jar.hash()))
                 .toList();

@@ -34,6 +34,23 @@ class ReleaseRetentionTest {
     Path folder;
 
     @Test
+    void transactionsArePossibleWhileAnyStoredReleaseNamesThem() throws Exception {
+        var plain = Choir.then("");
+        try (var stage = new Stage(folder, plain)) {
+            var deployments = stage.node().deployments();
+            assertThat(deployments.mayTransact()).isFalse();
+
+            stage.deploy(plain.type(
+                    "library.Helper", "public class Helper { Runnable move = () -> db.atomically(tx -> {}); }"));
+            stage.deploy(plain);
+            assertThat(deployments.mayTransact()).isTrue();
+
+            sweepTwice(deployments);
+            assertThat(deployments.mayTransact()).isFalse();
+        }
+    }
+
+    @Test
     void aReleaseIsLoadedForItsRunThenUnloadedAndThenDeleted() throws Exception {
         var first = Choir.then("db.get($.Singer, singer.id());");
         try (var stage = new Stage(folder, first)) {
