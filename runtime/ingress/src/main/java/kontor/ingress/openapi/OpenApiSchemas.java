@@ -88,9 +88,11 @@ final class OpenApiSchemas {
         var name = stored.name();
         var noun =
                 rights.knows(Scope.NOUN, name) ? stored : rights.scope(stored).noun();
-        var created = rights.grants().creates(name) ? stored : noun;
+        var created = rights.grants().creates(name) && !rights.has(Permission.noun(WRITE, name))
+                ? rights.grants().asCreated(stored)
+                : noun.shape();
         all.set(name, JsonSchema.forApi(noun.shape()));
-        var fresh = JsonSchema.forApi(created.shape());
+        var fresh = JsonSchema.forApi(created);
         fresh.set("required", withoutId(created));
         all.set(name(NewEntity.class, name), fresh);
         all.set(name(EntityChange.class, name), change(noun));
@@ -110,9 +112,11 @@ final class OpenApiSchemas {
         }
     }
 
-    private static JsonNode withoutId(NounModel noun) {
+    private static JsonNode withoutId(Shape.Struct record) {
         var required = Json.object().putArray("required");
-        noun.fields().stream().filter(field -> field.required()).forEach(field -> required.add(field.name()));
+        record.fields().stream()
+                .filter(field -> field.required() && !field.name().equals("id"))
+                .forEach(field -> required.add(field.name()));
         return required;
     }
 

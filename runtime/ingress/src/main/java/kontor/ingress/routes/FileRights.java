@@ -42,7 +42,9 @@ public record FileRights(ApiContext context, Call call) {
     /** Halves the validity of a link, down to a second, until it ends while the caller may still read the file. */
     public Duration whileReadable(String id, Duration wanted) {
         var end = context.clock().instant().plus(wanted);
-        return wanted.toSeconds() < 2 || mayUse(id, call.rights().grants().at(() -> end)::scope)
+        return wanted.toSeconds() < 2
+                        || !call.rights().grants().dependOnTime()
+                        || mayUse(id, call.rights().grants().at(() -> end)::scope)
                 ? wanted
                 : whileReadable(id, Duration.ofSeconds(wanted.toSeconds() / 2));
     }

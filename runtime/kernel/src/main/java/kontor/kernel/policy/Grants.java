@@ -88,6 +88,11 @@ public final class Grants {
         return rows(noun).findAny().isPresent();
     }
 
+    /** Whether the passing of time can change what the caller may read. */
+    public boolean dependOnTime() {
+        return rows().anyMatch(grant -> !grant.bounds().isEmpty());
+    }
+
     public boolean readsSomething() {
         return rows().findAny().isPresent();
     }
@@ -159,16 +164,38 @@ public final class Grants {
                 .toList();
     }
 
+    /** Returns a noun's record as the caller has to create it: a field that a claim with one value fills may be left out. */
+    public Shape.Struct asCreated(NounModel noun) {
+        var filled = on(noun.name())
+                .filter(Grant.Rows::creates)
+                .flatMap(grant -> grant.claimed().stream())
+                .filter(field -> field.values(claims).size() == 1)
+                .map(ClaimedField::path)
+                .toList();
+        return withOptional(noun.shape(), "", filled);
+    }
+
+    private static Shape.Struct withOptional(Shape.Struct record, String above, List<String> paths) {
+        var fields = record.fields().stream().map(field -> {
+            var path = above + field.name();
+            if (field.shape() instanceof Shape.Struct nested
+                    && paths.stream().anyMatch(one -> one.startsWith(path + "."))) {
+                var rest = withOptional(nested, path + ".", paths);
+                var changed = field.with(rest, field.evolution());
+                return rest.fields().stream().anyMatch(FieldShape::required) ? changed : changed.optional();
+            }
+            return paths.contains(path) ? field.optional() : field;
+        });
+        return new Shape.Struct(record.type(), fields.toList(), record.open());
+    }
+
     /** Returns a verb as the caller has to send it: a component that is set from a claim may be left out. Its answer has no hidden fields. */
     public VerbModel asSent(VerbModel verb) {
-        var fields = verb.shape().fields().stream()
-                .map(field -> sendable(verb.name())
-                                .flatMap(grant -> grant.claimed().stream())
-                                .anyMatch(fixed -> fixed.path().equals(field.name()))
-                        ? field.optional()
-                        : field)
+        var filled = sendable(verb.name())
+                .flatMap(grant -> grant.claimed().stream())
+                .map(ClaimedField::path)
                 .toList();
-        var shape = new Shape.Struct(verb.shape().type(), fields, verb.shape().open());
+        var shape = withOptional(verb.shape(), "", filled);
         return new VerbModel(
                 verb.name(),
                 verb.kind(),

@@ -3,6 +3,7 @@ package kontor.node.policy;
 import static kontor.node.policy.Ticketing.fresh;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class NarrowGrantsTest {
                         .sends($.Rebate.dropped).sends($.Rebate.paused)
                         .reads($.Lesson).since($.Lesson.starts).until($.Lesson.ends).withHistory()
                     .creates($.Scan).whose($.Scan.organiser, "sub")
+                        .creates($.Postcard).whose("from.name", "sub")
                         .creates($.Buyer).whose($.Buyer.id, "sub")
                         .reads($.Venue).withoutHistory();
                 final Policy archive = Policy.forRole("archive").reads($.Venue).only($.Venue.organiser).withHistory();""")
@@ -44,6 +46,9 @@ class NarrowGrantsTest {
                             @Verb public record Dropped(String deal) {}
                             @Verb public record Paused(@Subject String rebateId) {}
                         }""")
+                .type(
+                        "tickets.Postcard",
+                        "@Noun public record Postcard(String id, Sender from) { public record Sender(String name, String town) {} }")
                 .type(
                         "tickets.Lesson",
                         "@Noun public record Lesson(String id, String text, StoredFile video, java.time.Instant starts, java.time.Instant ends) {}");
@@ -150,6 +155,20 @@ class NarrowGrantsTest {
                 .toIterable()
                 .containsExactly("post");
         assertThat(api.path("components").toString()).contains("\"gate\"");
+    }
+
+    @Test
+    void theSchemaOfANewRowDoesNotRequireWhatTheCallersClaimFills() {
+        var required = "/components/schemas/Scan.New/required";
+        assertThat(member.get("/openapi.json").json().at(required))
+                .map(JsonNode::asText)
+                .containsExactly("gate");
+        assertThat(site.root().get("/openapi.json").json().at(required))
+                .map(JsonNode::asText)
+                .containsExactly("organiser", "gate");
+        assertThat(member.get("/openapi.json").json().at("/components/schemas/Postcard.New/properties/from/required"))
+                .map(JsonNode::asText)
+                .containsExactly("town");
     }
 
     @Test
