@@ -11,6 +11,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.text.AsciiCase;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
@@ -58,9 +59,7 @@ record ClaimedField(String path, Shape shape, String claim, boolean isExact) {
         return values.stream().noneMatch(this::ignoresCase)
                 ? among(values)
                 : new Filter.Any(values.stream()
-                        .map(value -> ignoresCase(value)
-                                ? new Filter.Compare(path, Operator.SAME_ADDRESS, value)
-                                : among(List.of(value)))
+                        .map(value -> among(List.of(ignoresCase(value) ? new MailAddress(value.asText()) : value)))
                         .toList());
     }
 

@@ -87,6 +87,7 @@ public final class ChangeTopics {
                                 .orElse(Breadth.ONE_ROW),
                         each.stream().flatMap(one -> one.topics.stream()).collect(Collectors.toSet()));
             }
+            case Filter.Compare(var _, var _, MailAddress _) -> all;
             case Filter.Compare(var field, var operator, var value)
             when operator == Operator.EQ || operator == Operator.IN ->
                 among(noun, field, operator == Operator.IN ? value.valueStream() : Stream.of(value))

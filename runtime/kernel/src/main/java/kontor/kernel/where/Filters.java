@@ -17,17 +17,10 @@ import kontor.sdk.words.Condition;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import kontor.sdk.words.Where;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Builds filters from the language and from JSON, and validates them against the noun's fields. */
 public final class Filters {
-    /** The operators that a condition in JSON can have. */
-    @ApiStatus.Internal
-    public static final List<Operator> OPERATORS = Arrays.stream(Operator.values())
-            .filter(operator -> operator != Operator.SAME_ADDRESS)
-            .toList();
-
     private static final int MAX_DEPTH = 16;
     private static final int MAX_SEARCHED = 200;
     private final NounModel noun;
@@ -68,6 +61,9 @@ public final class Filters {
     /** A filter as JSON that {@link #parse} reads back. */
     public static JsonNode json(Filter filter) {
         return switch (filter) {
+            // Callers whose filters have the same JSON share a live query. Nothing reads this form back.
+            case Filter.Compare(var field, var _, MailAddress address) ->
+                Json.object().set(field, Json.object().set("$sameAddress", address));
             case Filter.Compare(var field, var operator, var value) ->
                 Json.object().set(field, Json.object().set(operator.wire(), value));
             case Filter.All(var all) -> all.isEmpty() ? Json.object() : combination("$and", all);
@@ -145,14 +141,16 @@ public final class Filters {
     }
 
     static Operator operator(String wire, String pointer) {
-        for (var operator : OPERATORS) {
+        for (var operator : Operator.values()) {
             if (operator.wire().equals(wire)) {
                 return operator;
             }
         }
         throw refused(
                 pointer,
-                unknownOperator(wire, OPERATORS.stream().map(Operator::wire).toList()));
+                unknownOperator(
+                        wire,
+                        Arrays.stream(Operator.values()).map(Operator::wire).toList()));
     }
 
     private static String unknownOperator(String given, List<String> known) {
@@ -208,7 +206,7 @@ public final class Filters {
             }
             case IN, NIN -> members(shape, value, pointer);
             case EXISTS -> fitting(new Shape.Bool(), value, pointer);
-            case STARTS_WITH, SAME_ADDRESS -> text(shape, operator, value, pointer);
+            case STARTS_WITH -> text(shape, operator, value, pointer);
             case MATCHES -> searched(text(shape, operator, value, pointer), pointer);
             case CONTAINS ->
                 shape instanceof Shape.ListOf list

@@ -7,12 +7,10 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
-import java.util.stream.Stream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
-import kontor.kernel.text.AsciiCase;
 import kontor.kernel.text.Folding;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.words.Condition.Operator;
@@ -69,10 +67,6 @@ public final class Matching {
             case EXISTS -> value.booleanValue() != field.isNull();
             case STARTS_WITH -> field.isTextual() && field.textValue().startsWith(value.textValue());
             case CONTAINS -> contains(shape, field, value);
-            case SAME_ADDRESS ->
-                (field.isArray() ? field.valueStream() : Stream.of(field))
-                        .anyMatch(one -> one.isTextual()
-                                && AsciiCase.lower(one.textValue()).equals(AsciiCase.lower(value.textValue())));
             case MATCHES -> field.isTextual() && Folding.of(field.textValue()).contains(Folding.of(value.textValue()));
         };
     }
@@ -101,6 +95,9 @@ public final class Matching {
 
     /** Whether two values are equal: numbers by value, times by instant, everything else literally. */
     public static boolean equal(@Nullable Shape shape, JsonNode a, JsonNode b) {
+        if (b instanceof MailAddress address) {
+            return address.matches(a);
+        }
         if (a.isNull() || b.isNull()) {
             return a.isNull() && b.isNull();
         }

@@ -90,6 +90,16 @@ class ChangeTopicsTest {
     }
 
     @Test
+    void aQueryByAddressHearsAnySpellingAndIsNotSharedWithAnExactOne() {
+        var anyCase = new Filter.Compare("holder", Operator.EQ, new MailAddress("a@b"));
+        var seat = new Seat("s", "A@b", 1, null);
+
+        assertThat(ofWrite(seat, seat)).containsAnyElementsOf(ChangeTopics.ofQuery(SEAT, anyCase));
+        assertThat(Filters.json(anyCase))
+                .isNotEqualTo(Filters.json(new Filter.Compare("holder", Operator.EQ, Json.of("a@b"))));
+    }
+
+    @Test
     void aWriteOfAnotherHolderDoesNotReachAQueryByHolder() {
         var where = Filters.parse(Json.parse("{\"row\":1,\"holder\":\"ada\",\"note\":\"n\"}"), SEAT);
 

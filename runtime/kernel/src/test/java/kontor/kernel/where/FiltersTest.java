@@ -13,6 +13,7 @@ import kontor.kernel.words.$;
 import kontor.kernel.words.Item.Color;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,24 @@ class FiltersTest {
         var close = word.equals("$not") ? "}" : "]}";
         assertThatThrownBy(() -> parse(open.repeat(20) + "{'stock':1}" + close.repeat(20)))
                 .hasMessageContaining("nested deeper than 16");
+    }
+
+    @Test
+    void theOperatorsAreThoseThatReleasedProgramsSwitchOver() {
+        assertThat(Stream.of(Operator.values()).map(Operator::name))
+                .containsExactly(
+                        "EQ",
+                        "NE",
+                        "GT",
+                        "GTE",
+                        "LT",
+                        "LTE",
+                        "IN",
+                        "NIN",
+                        "EXISTS",
+                        "STARTS_WITH",
+                        "CONTAINS",
+                        "MATCHES");
     }
 
     @Test

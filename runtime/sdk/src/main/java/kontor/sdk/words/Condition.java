@@ -1,7 +1,6 @@
 package kontor.sdk.words;
 
 import java.util.List;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +58,7 @@ public sealed interface Condition<E> {
         EXISTS("$exists"),
         STARTS_WITH("$startsWith"),
         CONTAINS("$contains"),
-        MATCHES("$matches"),
-
-        /** A text, or one in a list, equals the operand apart from the case of ASCII letters. Only policies use it. */
-        @ApiStatus.Internal
-        SAME_ADDRESS("$sameAddress");
+        MATCHES("$matches");
 
         private final String wire;
 

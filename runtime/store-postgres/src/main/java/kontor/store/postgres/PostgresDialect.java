@@ -7,6 +7,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.text.AsciiCase;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.sql.Dialect;
@@ -156,6 +157,9 @@ record PostgresDialect(NounTable of) implements Dialect {
         var stored = key(compare.field());
         var shape = Filters.shape(of.noun(), compare.field());
         var value = compare.value();
+        if (value instanceof MailAddress) {
+            return Sql.of("((", hasAddress(compare, stored), ") IS TRUE)");
+        }
         var test = switch (compare.operator()) {
             case EQ, NE -> among(stored, shape, List.of(value));
             case IN, NIN -> among(stored, shape, value.valueStream().toList());
@@ -166,7 +170,6 @@ record PostgresDialect(NounTable of) implements Dialect {
             case EXISTS -> is(stored, null, !value.booleanValue());
             case STARTS_WITH -> Sql.of("starts_with(", stored, ", ", Sql.value(JsonKeys.of(null, value)), ")");
             case CONTAINS -> Sql.of(hasElement(compare, shape), " OR ", hasText(stored, value));
-            case SAME_ADDRESS -> hasAddress(compare, stored);
             case MATCHES ->
                 Sql.of(
                         "left(",

@@ -11,6 +11,7 @@ import java.util.Objects;
 import kontor.kernel.model.Shape;
 import kontor.kernel.text.AsciiCase;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.MailAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
@@ -83,13 +84,13 @@ public final class WhereSql {
         boolean isText = column.shape() instanceof Shape.Text || column.shape() instanceof Shape.Choice;
         var value = compare.value();
         return switch (compare.operator()) {
-            case EQ -> equal(column, value, true);
+            case EQ ->
+                value instanceof MailAddress ? sameAddress(column, value.textValue()) : equal(column, value, true);
             case NE -> equal(column, value, false);
             case GT, GTE, LT, LTE -> ordered(column, compare.operator(), value);
             case IN -> in(column, value);
             case NIN -> Sql.of("NOT (", in(column, value), ")");
             case EXISTS -> exists(column, value.booleanValue());
-            case SAME_ADDRESS -> sameAddress(column, value.textValue());
             case MATCHES -> dialect.matches(column, compare);
             case STARTS_WITH -> isText ? startsWith(column, value.textValue()) : dialect.test(compare);
             case CONTAINS ->

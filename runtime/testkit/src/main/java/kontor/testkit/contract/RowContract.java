@@ -19,6 +19,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
 import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,10 @@ public interface RowContract extends StoreUnderTest {
                 .toArray(String[]::new));
 
         for (var field : List.of("name", "tags", "maker.name")) {
-            var same = new Filter.Compare(field, Operator.SAME_ADDRESS, Json.of("k.jöRG@example.COM"));
+            var same = new Filter.Compare(
+                    field,
+                    field.equals("tags") ? Operator.CONTAINS : Operator.EQ,
+                    new MailAddress("k.jöRG@example.COM"));
             assertThat(Futures.await(store().ids("Thing", same, null, 10)))
                     .as(field)
                     .containsExactly("t0", "t1");

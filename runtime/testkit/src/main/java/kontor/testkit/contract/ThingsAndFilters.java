@@ -179,7 +179,7 @@ final class ThingsAndFilters {
         while (true) {
             var field = one(FIELDS);
             var shape = Filters.shape(StoreFixtures.THING, field);
-            var operator = one(Filters.OPERATORS);
+            var operator = one(List.of(Operator.values()));
             var where = Json.object();
             where.set(
                     field,
@@ -203,7 +203,7 @@ final class ThingsAndFilters {
             }
             case EXISTS -> Json.of(random.nextBoolean());
             case CONTAINS -> shape instanceof Shape.ListOf(var element) ? wide(element) : Json.of(one(TEXTS));
-            case STARTS_WITH, MATCHES, SAME_ADDRESS -> Json.of(one(TEXTS));
+            case STARTS_WITH, MATCHES -> Json.of(one(TEXTS));
             case EQ, NE -> random.nextInt(8) == 0 ? Json.of(null) : wide(shape);
             case GT, GTE, LT, LTE -> wide(shape);
         };

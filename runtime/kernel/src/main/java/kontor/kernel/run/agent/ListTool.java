@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.ToolNames;
 import kontor.kernel.model.Fit;
@@ -65,7 +66,7 @@ final class ListTool implements AgentTool {
         var fields = noun.shape().fields().stream()
                 .map(field -> field.name() + " (" + field.shape().word() + ")")
                 .collect(Collectors.joining(", "));
-        var operators = Filters.OPERATORS.stream().map(Operator::wire).collect(Collectors.joining(" "));
+        var operators = Stream.of(Operator.values()).map(Operator::wire).collect(Collectors.joining(" "));
         return "Looks up the rows of " + noun.name() + " that you may read. Fields: " + fields
                 + ", createdAt, updatedAt."
                 + " All arguments are optional. where: a condition, as {\"field\": value, \"other\": {\"$gte\": 10}},"

@@ -10,9 +10,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.MailAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
@@ -78,6 +80,30 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
     /** Returns whether all rows must be read. */
     boolean isFullScan() {
         return ids == null && branches.size() == 1 && branches.getFirst().isEmpty();
+    }
+
+    /** Returns what to do if a mail address keeps the filter, of which this is the part, from using an index; otherwise null. */
+    @Nullable
+    String addressAdvice(NounTable table, Filter filter) {
+        return !isFullScan()
+                ? null
+                : addressFields(filter)
+                        .filter(field -> column(table, field) != null)
+                        .findFirst()
+                        .map(
+                                field -> "a policy selects the rows of "
+                                        + table.noun().name() + " by a mail address in '" + field
+                                        + "', in any case of its letters, for which Cassandra cannot use the index. Use whoseExactly, or select by the claim 'sub'; see docs/policies.md#mail-addresses")
+                        .orElse(null);
+    }
+
+    private static Stream<String> addressFields(Filter filter) {
+        return switch (filter) {
+            case Filter.Compare(var field, var _, MailAddress _) -> Stream.of(field);
+            case Filter.All(var all) -> all.stream().flatMap(IndexFilter::addressFields);
+            case Filter.Any(var any) -> any.stream().flatMap(IndexFilter::addressFields);
+            case Filter.Compare _, Filter.Not _ -> Stream.empty();
+        };
     }
 
     // --- combining
@@ -178,7 +204,9 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
             return id(compare);
         }
         var column = column(table, compare.field());
-        return column == null ? scan(compare) : column.split(compare.operator(), compare.value());
+        return column == null || compare.value() instanceof MailAddress
+                ? scan(compare)
+                : column.split(compare.operator(), compare.value());
     }
 
     private static IndexFilter scan(Filter.Compare compare) {
@@ -209,7 +237,7 @@ record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, 
                 case EQ -> equal(value);
                 case IN -> among(value);
                 case GT, GTE, LT, LTE -> key.ordered() ? range(operator, value) : SCAN;
-                case NE, NIN, EXISTS, STARTS_WITH, CONTAINS, MATCHES, SAME_ADDRESS -> SCAN;
+                case NE, NIN, EXISTS, STARTS_WITH, CONTAINS, MATCHES -> SCAN;
             };
         }
 

@@ -58,6 +58,9 @@ public final class NounQuery {
         this.where = IndexFilter.of(table, filter);
         this.selection = selection;
         this.budget = new ReadBudget(table.noun(), maxRows);
+        if (where.addressAdvice(table, filter) instanceof String advice) {
+            budget.explain(advice);
+        }
     }
 
     /** Marks this query as a substitute for an index that is not ready, and returns it. */

@@ -1,16 +1,25 @@
 package kontor.store.cassandra.query;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.model.NounModel;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Counts the rows that a query reads, and aborts the query beyond a limit. */
 final class ReadBudget {
+    private static final Logger LOG = LoggerFactory.getLogger(ReadBudget.class);
+    private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
+
     private final NounModel noun;
     private final long maxRows;
     private final AtomicLong rows = new AtomicLong();
     private volatile boolean indexMissing;
+    private volatile @Nullable String cause;
 
     ReadBudget(NounModel noun, long maxRows) {
         this.noun = noun;
@@ -24,6 +33,18 @@ final class ReadBudget {
         indexMissing = true;
     }
 
+    /** Notes why a scan is needed although the field has an index. Only the author can change that, so each cause is also logged once. */
+    void explain(String why) {
+        cause = why;
+        if (LOGGED.add(why)) {
+            LOG.warn(
+                    "queries scan a table, and are refused ({}) beyond {} rows: {}",
+                    Code.SCAN_TOO_LARGE.id(),
+                    maxRows,
+                    why);
+        }
+    }
+
     /** Counts rows that were read. Refused with KON-3415 beyond the limit. */
     void spend(int more) {
         if (rows.addAndGet(more) > maxRows) {
@@ -33,6 +54,10 @@ final class ReadBudget {
                         "an index of " + noun.name()
                                 + " does not answer yet, and without it the query would read more than " + maxRows
                                 + " rows. Try again when Cassandra has built it; `nodetool compactionstats` shows how far it is");
+            }
+            if (cause != null) {
+                throw new KontorException(
+                        Code.SCAN_TOO_LARGE, "the query would read more than " + maxRows + " rows: " + cause);
             }
             var indexed = noun.fields().stream()
                     .filter(field -> field.indexed())

@@ -19,8 +19,10 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Scored;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.MailAddress;
 import kontor.sdk.Indexed;
 import kontor.sdk.KontorException;
+import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.Keyspace;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.EntityPlans;
@@ -140,6 +142,9 @@ final class EntityStorageTest {
                     assertThat(e.code()).isEqualTo("KON-3415");
                     assertThat(e.getMessage()).contains("createdAt", "views", "name");
                 });
+        assertThatThrownBy(() ->
+                        await(reads.count("Thing", new Filter.Compare("name", Operator.EQ, new MailAddress("a@b")))))
+                .hasMessageContaining("whoseExactly");
         assertThat(await(reads.count("Thing", where(THING, "{'weight':1,'views':7}"))))
                 .isEqualTo(1);
         assertThat(await(reads.count("Thing", where(THING, "{'views':{'$gte':5}}"))))

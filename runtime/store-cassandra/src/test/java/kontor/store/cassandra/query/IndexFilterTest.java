@@ -13,6 +13,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
+import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.words.Condition.Operator;
@@ -55,6 +56,18 @@ class IndexFilterTest {
         return branch.stream()
                 .map(part -> part.column() + part.operator() + part.value())
                 .collect(Collectors.joining(" & "));
+    }
+
+    @Test
+    void aScanThatAMailAddressCausesIsExplained() {
+        var address = new Filter.Compare("name", Operator.EQ, new MailAddress("a@b"));
+        var policy = new Filter.All(List.of(new Filter.Any(List.of(address)), Filter.EVERY));
+
+        assertThat(IndexFilter.of(THING, policy).addressAdvice(THING, policy))
+                .contains("Thing", "'name'", "whoseExactly");
+        assertThat(List.of(new Filter.All(List.of(address, filter("{'views':1}"))), filter("{'weight':1}")))
+                .allSatisfy(other -> assertThat(IndexFilter.of(THING, other).addressAdvice(THING, other))
+                        .isNull());
     }
 
     @Test
