@@ -90,6 +90,25 @@ final class BackupOwnershipTest {
     }
 
     @Test
+    void aBackupWithoutAHeartbeatIsContinuedInPlaceAndNotByACopy() {
+        // As version 0.2.0 leaves it.
+        var usual = site.heartbeat;
+        site.heartbeat = Duration.ZERO;
+        site.open(data).close();
+        site.heartbeat = usual;
+        var before = site.items("");
+
+        assertRefused(copy(data, site.newFolder()), "use-as production");
+        assertThat(site.items("")).isEqualTo(before);
+
+        try (var store = site.open(data)) {
+            addThings(store, "b");
+        }
+        assertThat(site.items(".base")).hasSize(1);
+        assertThat(site.thingsAt(null)).containsExactly("a", "b");
+    }
+
+    @Test
     void aCopyAndARestoredCopyAreRefusedWhileTheNodeLives() {
         var copied = copy(data, site.newFolder());
         try (var store = site.open(data)) {

@@ -75,7 +75,7 @@ final class Checkup {
                 ? Diagnosis.note(
                         NAME,
                         found,
-                        "a node starts only if this store was restored or moved from that one, and that node has stopped")
+                        "a node starts only if this store was restored or declared with ./kontor use-as production, and that node has stopped")
                 : Diagnosis.failed(
                         NAME, found, "restore it with ./kontor restore, or name an empty backup destination");
     }

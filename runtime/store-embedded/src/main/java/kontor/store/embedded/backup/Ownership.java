@@ -52,8 +52,7 @@ final class Ownership {
                     recorder.mark().session(),
                     recorder.folder.identity());
             if (last != null) {
-                // Version 0.2.0, which names no heartbeat, let a folder that was moved to another disk continue.
-                requireRight(last, writer, isRestored || (continues && last.heartbeat() == 0));
+                requireRight(last, writer, isRestored);
             }
             var head = last != null && continues
                     ? new Head(last.timeline(), writer, last.end(), last.retained(), now(), false)
