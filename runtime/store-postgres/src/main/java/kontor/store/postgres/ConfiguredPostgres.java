@@ -10,6 +10,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.Roster;
 import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.spi.ConfiguredStore;
 import kontor.store.spi.Diagnosis;
@@ -95,6 +96,23 @@ record ConfiguredPostgres(PostgresSettings settings) implements ConfiguredStore 
     public List<Diagnosis> explain(KontorException refusal) {
         return List.of(
                 Diagnosis.failed(ServerChecks.CHECK, refusal.toString(), ""),
+                connections(refusal),
                 Diagnosis.skipped("store", "PostgreSQL comes first", ""));
+    }
+
+    private Diagnosis connections(KontorException refusal) {
+        var sum = Diagnosis.skipped(
+                ServerChecks.CHECK,
+                "the free connections are not known, and a node opens up to " + settings.budget(),
+                "");
+        // Another attempt would double the wait.
+        if (Code.POSTGRES_UNREACHABLE.is(refusal.code())) {
+            return sum;
+        }
+        try (var database = new Database(settings, "doctor", 1)) {
+            return database.read(session -> new ServerChecks(session, settings).connections());
+        } catch (KontorException _) {
+            return sum;
+        }
     }
 }

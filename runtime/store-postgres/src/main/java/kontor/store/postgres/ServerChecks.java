@@ -143,7 +143,7 @@ final class ServerChecks {
         }
     }
 
-    private Diagnosis connections() throws SQLException {
+    Diagnosis connections() throws SQLException {
         var opened = "a node opens up to " + settings.budget();
         if (Connector.isPooled(session.connection())) {
             return Diagnosis.ok(CHECK, opened + "; the pooler's own limit is not visible");

@@ -136,6 +136,15 @@ final class OpeningTest {
     }
 
     @Test
+    void theDoctorGivesTheSumOfConnectionsBeforeThereIsAStore() {
+        assertThatThrownBy(() -> PostgresStore.asItIs(settings, SHARDS))
+                .isInstanceOfSatisfying(
+                        KontorException.class,
+                        refusal -> assertThat(new ConfiguredPostgres(settings).explain(refusal))
+                                .anyMatch(check -> check.found().contains("are free, and a node opens up to 24 ")));
+    }
+
+    @Test
     void aServerWithoutFsyncFailsTheDoctorUnlessItIsNeon() throws Exception {
         try (var server = PostgresServer.create()) {
             server.execute("postgres", "ALTER SYSTEM SET fsync = off");
