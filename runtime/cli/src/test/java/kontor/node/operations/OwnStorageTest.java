@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import kontor.node.config.NodeConfig;
+import kontor.node.internal.Folders;
 import kontor.node.restore.Identity;
 import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
@@ -91,19 +92,50 @@ final class OwnStorageTest {
         try (var running = production.start()) {
             running.enter("ada", "Adalind");
         }
-        // As version 0.2.0 leaves them.
-        Files.delete(folder.resolve("keys/owner.json"));
-        var config = NodeConfig.load(production.conf(), Map.of());
-        try (var store = config.store().asItIs(config.site())) {
-            new JournalDocument<>(store.plain(), JournalName.IDENTITY.text(), Identity.class, Identity.FIRST)
-                    .update(_ -> new Identity("", Identity.Role.ORIGINAL, List.of(), false));
-        }
+        leaveAsVersion020(production);
 
         try (var undeclared = production.copy().start()) {
             assertThat(undeclared.erase("ada")).isEqualTo("409 KON-3742");
         }
         try (var upgraded = production.start()) {
             assertThat(upgraded.erase("ada")).isEqualTo("204");
+        }
+    }
+
+    @Test
+    void aDumpWithoutAnIdentityLeavesTheStorageToItsOriginalWhichMayOnceHaveBeenADump() throws Exception {
+        var first = Installation.on(PostgresServer.shared(), folder, storageIn(folder) + keysIn(folder));
+        try (var running = first.start()) {
+            running.enter("ada", "Adalind");
+        }
+        var production = first.copy();
+        try (var running = production.start()) {
+            running.assertHas("ada", "Adalind");
+        }
+        leaveAsVersion020(production);
+        Folders.delete(folder.resolve("files/owners"));
+        Folders.delete(folder.resolve("backup/owners"));
+        var dump = production.copy();
+
+        assertThat(dump.run("doctor").out()).contains("has no marker");
+        assertThat(production.run("doctor").out()).doesNotContain("has no marker");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("backup/archives")).resolve("earlier"), "data");
+        assertThat(dump.run("backup").err()).contains("KON-3721");
+        try (var undeclared = dump.start()) {
+            assertThat(undeclared.erase("ada")).isEqualTo("409 KON-3742");
+        }
+        try (var upgraded = production.start()) {
+            assertThat(upgraded.erase("ada")).isEqualTo("204");
+        }
+    }
+
+    private void leaveAsVersion020(Installation production) throws Exception {
+        Files.delete(folder.resolve("keys/owner.json"));
+        var config = NodeConfig.load(production.conf(), Map.of());
+        try (var store = config.store().asItIs(config.site())) {
+            new JournalDocument<>(store.plain(), JournalName.IDENTITY.text(), Identity.class, Identity.FIRST)
+                    .update(_ -> new Identity("", Identity.Role.ORIGINAL, List.of(), false));
         }
     }
 

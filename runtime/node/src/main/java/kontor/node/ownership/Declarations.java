@@ -184,7 +184,7 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
             return;
         }
         var storage = StorageKind.backup(place, id);
-        var identity = Identity.of(store.plain());
+        var identity = identityAtStart();
         if (identity.isElsewhere(store.databaseIds())) {
             throw new KontorException(
                     Code.BACKUP_OF_ANOTHER,
@@ -204,9 +204,15 @@ public record Declarations(NodeConfig config, JournalStore store, Consumer<Strin
         }
     }
 
+    // A copy from before version 0.3.0 is recorded as one only by its first node.
+    private Identity identityAtStart() {
+        var identity = Identity.of(store.plain());
+        return new Copies(store, config.data(), _ -> {}).isOfEarlierVersion() ? identity.as(Role.COPY) : identity;
+    }
+
     /** Checks for {@code ./kontor doctor} whether the store is a copy, and whose its storage is. It changes nothing. */
     public List<Diagnosis> examine() {
-        var identity = Identity.of(store.plain());
+        var identity = identityAtStart();
         var evidence = Optional.ofNullable(new Copies(store, config.data(), _ -> {}).evidence())
                 .or(() -> new Surroundings(config, store).evidenceOfClone(_ -> {}))
                 .orElse(null);

@@ -59,7 +59,8 @@ public final class StorageOwnership implements AutoCloseable {
         if (evidence.isPresent()) {
             copies.recognize(before, evidence.get());
         } else if (copies.isOfEarlierVersion() && surroundings.hasStorage()) {
-            Identity.change(opened.plain(), now -> now.renewed(Role.COPY));
+            Identity.change(
+                    opened.plain(), now -> now.owner().equals(Identity.FIRST.owner()) ? now.renewed(Role.COPY) : now);
         }
         refresh(opened);
         if (identity.staging()) {

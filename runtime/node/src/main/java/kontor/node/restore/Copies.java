@@ -36,9 +36,9 @@ public final class Copies {
                 : timelines.evidenceOfCopy();
     }
 
-    /** Whether the store has no identity yet, and is a snapshot or a copied folder. It may be a rehearsal of an upgrade, or the upgrade. */
+    /** Whether the store has no identity yet, and is a snapshot, a copied folder or a dump. It may be a rehearsal of an upgrade, or the upgrade. */
     public boolean isOfEarlierVersion() {
-        return Identity.find(store.plain()).isEmpty() && timelines.evidenceOfCopy() != null;
+        return Identity.find(store.plain()).isEmpty() && (timelines.evidenceOfCopy() != null || store.isUnusedDump());
     }
 
     /** Pauses the store, and records it as a copy unless another node has changed its identity since {@code seen}. */

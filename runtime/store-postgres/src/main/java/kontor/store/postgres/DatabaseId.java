@@ -15,6 +15,17 @@ final class DatabaseId {
 
     private DatabaseId() {}
 
+    /**
+     * Kontor creates the key of {@code shard} before the table {@code step}, and a dump creates it after all tables and rows. A node that
+     * has run since has left a row that is younger than the key. A negative age means that billions of transactions have passed.
+     */
+    static boolean isUnusedDump(Session session) throws SQLException {
+        return session.first("""
+                SELECT 1 FROM pg_constraint k WHERE k.conrelid = '{schema}.shard'::regclass AND k.contype = 'p'
+                  AND k.oid > '{schema}.step'::regclass::oid AND age(k.xmin) >= 0
+                  AND NOT EXISTS (SELECT FROM {schema}.shard s WHERE age(s.xmin) < age(k.xmin))""", _ -> true).isPresent();
+    }
+
     static String of(Session session) throws SQLException {
         var table = session.first(TABLE, row -> new Found(Session.text(row, 1), row.getBoolean(2)))
                 .orElseThrow();

@@ -116,6 +116,11 @@ final class PostgresStore extends NodeStore {
     }
 
     @Override
+    public boolean isUnusedDump() {
+        return reads.database().read(DatabaseId::isUnusedDump);
+    }
+
+    @Override
     public List<String> databaseIds() {
         return List.of(reads.database().read(DatabaseId::of));
     }

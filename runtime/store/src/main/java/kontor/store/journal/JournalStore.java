@@ -87,6 +87,14 @@ public interface JournalStore extends Store, AutoCloseable {
         return List.of();
     }
 
+    /** Whether the database shows that it was loaded from a dump, and that no node has run on it since. Blocks. */
+    default boolean isUnusedDump() {
+        return false;
+    }
+
+    /** Shows the continuous backup as failing while an embedded database cannot be copied into this store. A null failure ends that. */
+    default void reportReplica(String database, @Nullable KontorException failure) {}
+
     /** Returns the time on the database server's clock; empty if the store has no clock of its own. Blocks. */
     default Optional<Instant> serverTime() {
         return Optional.empty();

@@ -147,6 +147,16 @@ public abstract class StoreLayer implements JournalStore {
     }
 
     @Override
+    public boolean isUnusedDump() {
+        return inner.isUnusedDump();
+    }
+
+    @Override
+    public void reportReplica(String database, @Nullable KontorException failure) {
+        inner.reportReplica(database, failure);
+    }
+
+    @Override
     public List<String> databaseIds() {
         return inner.databaseIds();
     }
