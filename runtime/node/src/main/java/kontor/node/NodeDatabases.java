@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import kontor.connectors.sql.JdbcUrl;
 import kontor.connectors.sql.PooledDatabases;
 import kontor.connectors.sql.SqlSettings;
@@ -69,14 +70,25 @@ record NodeDatabases(NodeConfig config, PersonalStore store, Meters meters, Map<
 
     private void replicate(String name) {
         if (recorded().needsReplica(name)) {
-            replicas.computeIfAbsent(name, recorded()::replicate);
+            replicas.computeIfAbsent(name, _ -> reported(name, () -> recorded().replicate(name)));
         }
     }
 
     private void updateReplica(String name) {
         var replica = replicas.get(name);
         if (replica != null) {
-            replica.update();
+            reported(name, replica::update);
+        }
+    }
+
+    private <T> T reported(String name, Supplier<T> copying) {
+        try {
+            var result = copying.get();
+            store.reportReplica(name, null);
+            return result;
+        } catch (KontorException e) {
+            store.reportReplica(name, e);
+            throw e;
         }
     }
 

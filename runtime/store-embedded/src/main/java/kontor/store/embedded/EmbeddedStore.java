@@ -325,6 +325,13 @@ public final class EmbeddedStore extends NodeStore {
     }
 
     @Override
+    public void reportReplica(String database, @Nullable KontorException failure) {
+        if (shipping != null) {
+            shipping.reportReplica(database, failure);
+        }
+    }
+
+    @Override
     public Map<String, Double> figures() {
         var queue = writer.queue();
         var figures = metrics.snapshot(

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,7 @@ final class BackupHealth {
     private final SpoolFolder folder;
     private final String address;
     private final Map<Job, String> troubles = new EnumMap<>(Job.class);
+    private final Map<String, String> databaseTroubles = new TreeMap<>();
     private final LongAdder failures = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final LongAdder bases = new LongAdder();
@@ -84,11 +87,24 @@ final class BackupHealth {
         outcome.complete(false);
     }
 
+    synchronized void reportReplica(String database, @Nullable KontorException failure) {
+        if (failure != null) {
+            failures.increment();
+            if (databaseTroubles.put(database, failure.toString()) == null) {
+                LOG.warn("{}", failure.toString());
+            }
+            publish();
+        } else if (databaseTroubles.remove(database) != null) {
+            publish();
+        }
+    }
+
     private void publish() {
-        failing = !troubles.isEmpty();
+        var shown = troubles.isEmpty() ? databaseTroubles.values() : troubles.values();
+        failing = !shown.isEmpty();
         try {
             if (failing) {
-                Files.writeString(folder.trouble(), troubles.values().iterator().next());
+                Files.writeString(folder.trouble(), shown.iterator().next());
             } else {
                 Files.deleteIfExists(folder.trouble());
             }

@@ -15,6 +15,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Backoff;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.backup.BackupHealth.Job;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -178,6 +179,11 @@ public final class Shipping implements AutoCloseable {
         } catch (InterruptedException e) {
             return false;
         }
+    }
+
+    /** Records why an embedded database does not reach the backup, or with null that it does. */
+    public void reportReplica(String database, @Nullable KontorException failure) {
+        health.reportReplica(database, failure);
     }
 
     /** Adds the backup's metrics. */
