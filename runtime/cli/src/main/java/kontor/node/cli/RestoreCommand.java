@@ -48,6 +48,8 @@ import picocli.CommandLine.Option;
             "  ./kontor restore --conf production.conf --at '2026-11-29 14:01 Europe/Berlin'"
         })
 final class RestoreCommand extends BaseCommand {
+    private static final String SNAPSHOT = "a snapshot";
+
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
@@ -122,7 +124,7 @@ final class RestoreCommand extends BaseCommand {
         return restoreFolder(
                 config,
                 keys.orElse(Set.of()),
-                "a snapshot",
+                SNAPSHOT,
                 work -> new SnapshotRestoration(config, snapshot, work, onDamage(), progress()).restore(at));
     }
 
@@ -177,7 +179,8 @@ final class RestoreCommand extends BaseCommand {
                                         .set("problems", Json.of(result.problems())))
                                 : Text.plain(data) + " is restored to " + restored.moment() + " ("
                                         + (restored.timeline() == 0 ? origin : "timeline " + restored.timeline())
-                                        + (restored.isNewest() ? ", the newest state" : "") + "); " + result.verdict());
+                                        + (restored.isNewest() && !origin.equals(SNAPSHOT) ? ", the newest state" : "")
+                                        + "); " + result.verdict());
         result.remarks().forEach(remark -> (json ? err() : out()).println(Text.plain(remark)));
     }
 }

@@ -213,10 +213,13 @@ final class StorePartsTest {
         Files.writeString(ledger, "not a database");
         try (var node = site.start()) {
             var desk = new Operator(node.url());
+            assertThat(metrics(node)).contains("kontor_store_backup_failing 1");
+            assertThat(site.fail("doctor")).contains("KON-3785");
             var run = desk.send("Stay.booked", "{'id':'third'}");
             Operator.await(() -> desk.get("/runs/" + run).toString(), shown -> shown.contains("KON-3785"));
             AtomicFiles.rename(Files.copy(original.data().resolve("sql/books.db"), folder.resolve("intact")), ledger);
             desk.awaitState(run, "completed");
+            Operator.await(() -> metrics(node), shown -> shown.contains("kontor_store_backup_failing 0"));
         }
 
         var restored = site("restored", "");
@@ -224,6 +227,40 @@ final class StorePartsTest {
         try (var node = restored.start()) {
             assertThat(book(node, "fourth")).isEqualTo(4);
         }
+    }
+
+    private static String metrics(KontorNode node) {
+        return new String(new Visitor(node.url(), "").get("/metrics").bytes(), UTF_8);
+    }
+
+    @Test
+    void aRestoreListsEachLaterCallOnceWhicheverTimelineHasMadeIt() throws Exception {
+        var settings = "backup.to = \"" + folder.resolve("backup") + "\"";
+        var snapshot = folder.resolve("early.db");
+        var first = site("first", settings);
+        Instant early;
+        try (var node = first.start()) {
+            book(node, "first");
+            first.run("backup", snapshot);
+            early = Instant.now();
+            book(node, "second");
+        }
+        Folders.copy(first.data().resolve("personal-keys"), Path.of(snapshot + ".keys"));
+        var second = site("second", settings);
+        assertThat(second.run("restore", "--from", snapshot))
+                .contains(": sql 1;")
+                .doesNotContain("the newest state");
+        try (var node = second.start()) {
+            book(node, "third");
+        }
+        assertThat(site("trial", settings).run("restore", "--from", snapshot)).contains(": sql 2;");
+
+        // This restore empties the list, so only the first timeline still has its call.
+        var third = site("third", settings);
+        assertThat(third.run("restore")).contains("knows of no call");
+        third.start().close();
+        assertThat(site("fourth", settings).run("restore", "--from", snapshot)).contains(": sql 2;");
+        assertThat(site("fifth", settings).run("restore", "--at", early)).contains(": sql 2;");
     }
 
     /** Returns a backup that knows of the ledger and lacks it, as one of version 0.3.0 does. */

@@ -20,6 +20,12 @@ public final class AfterRestore {
 
     private AfterRestore() {}
 
+    /** Passes on each of the {@link OtherTimelines}, and returns the lines to print. */
+    @FunctionalInterface
+    interface Others<E extends Exception> {
+        List<String> read(Consumer<JournalStore> listCalls) throws E;
+    }
+
     /**
      * Prepares a restored store for its first start, and returns the lines to print. Blocks. Both stores are those
      * beneath the encryption, so no personal value is read.
@@ -28,6 +34,12 @@ public final class AfterRestore {
      * @param restoredTo the moment that the restored store has
      */
     public static List<String> record(JournalStore restored, @Nullable JournalStore abandoned, Instant restoredTo) {
+        return record(restored, abandoned, restoredTo, _ -> List.of());
+    }
+
+    /** The same, and also lists the later calls of other timelines. */
+    static <E extends Exception> List<String> record(
+            JournalStore restored, @Nullable JournalStore abandoned, Instant restoredTo, Others<E> others) throws E {
         var now = CLOCK.instant();
         // First, so that a store whose restore is interrupted runs nothing.
         var pause = new StoredPause(restored, CLOCK);
@@ -37,7 +49,9 @@ public final class AfterRestore {
         Identity.succeed(restored);
         var writer = new AbandonedList(restored).new Writer();
         var summary = new Summary(now, restoredTo);
+        var later = new LaterCalls(restored, restoredTo);
         Consumer<Row> found = row -> {
+            later.listed(row.item());
             writer.add(row);
             summary.add(row.item());
         };
@@ -54,10 +68,12 @@ public final class AfterRestore {
             new OutsideCalls(restored, abandoned, found).compare(null, restoredTo);
         }
         EarlierList.carry(restored, wasPaused, abandoned == null ? restored : abandoned, restoredTo, found);
+        var lines = new ArrayList<>(others.read(other -> later.find(other, found)));
         writer.finish(summary.restore());
         var remarks = reserveInvoiceNumbers(restored, abandoned);
         UnappliedCommits.remark(restored).ifPresent(remarks::add);
-        return summary.lines(keys.read(KeyRingStore.Version.FIRST).ring(), remarks);
+        lines.addAll(summary.lines(keys.read(KeyRingStore.Version.FIRST).ring(), remarks));
+        return lines;
     }
 
     private static List<String> reserveInvoiceNumbers(JournalStore restored, @Nullable JournalStore abandoned) {

@@ -115,9 +115,13 @@ public final class ArchiveRestoration {
             result.remarks().add("the newest archive is damaged, so what was done after this moment cannot be listed");
         }
         try (var later = abandoned) {
-            var others = new OtherTimelines(config, place, work, progress, store);
-            result.remarks().addAll(others.besideArchive(manifest.moment(), later));
-            result.remarks().addAll(AfterRestore.record(store, later, manifest.moment()));
+            var lines = AfterRestore.record(
+                    store,
+                    later,
+                    manifest.moment(),
+                    calls -> new OtherTimelines(config, place, work, progress, store, calls)
+                            .besideArchive(manifest.moment(), later));
+            result.remarks().addAll(lines);
         }
     }
 }

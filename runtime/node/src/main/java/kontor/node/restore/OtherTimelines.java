@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import kontor.node.config.NodeConfig;
 import kontor.node.internal.Folders;
 import kontor.sdk.KontorException;
@@ -21,8 +22,9 @@ import kontor.store.spi.ContinuousBackup.Restored;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reserves in a restored store the invoice numbers of the timelines that a backup has beside its newest state: those that earlier restores
- * have abandoned, and the other kind of backup of a store that was moved. Each is built in a working folder, one after another.
+ * Reserves in a restored store the invoice numbers of the timelines that a backup has beside its newest state, and finds their later calls:
+ * those that earlier restores have abandoned, the other kind of backup of a store that was moved, and all of them beside a snapshot. Each is
+ * built in a working folder, one after another.
  */
 final class OtherTimelines {
     private final Place place;
@@ -30,12 +32,20 @@ final class OtherTimelines {
     private final RestoreProgress progress;
     private final ArchivedStores archived;
     private final JournalStore restored;
+    private final Consumer<JournalStore> listCalls;
     private final List<String> remarks = new ArrayList<>();
     private final Set<Instant> readArchives = new HashSet<>();
     /** The last archive before each of these times ends a timeline. */
     private final Deque<Instant> ends = new ArrayDeque<>();
 
-    OtherTimelines(NodeConfig config, Place place, Path work, RestoreProgress progress, JournalStore restored) {
+    OtherTimelines(
+            NodeConfig config,
+            Place place,
+            Path work,
+            RestoreProgress progress,
+            JournalStore restored,
+            Consumer<JournalStore> listCalls) {
+        this.listCalls = listCalls;
         this.place = place;
         this.folder = work.resolve("other");
         this.progress = progress;
@@ -131,6 +141,7 @@ final class OtherTimelines {
         try (var other = state.build()) {
             if (Timelines.findStore(other.plain()).equals(Timelines.findStore(restored.plain()))) {
                 remarks.addAll(new InvoiceNumbers(restored).reserveThoseOf(other));
+                listCalls.accept(other);
                 noteRestores(other);
             }
             return true;
@@ -138,7 +149,8 @@ final class OtherTimelines {
             if (Code.PLACE_AWAY.is(e.code())) {
                 throw e;
             }
-            remarks.add("The invoice numbers of " + title + " are not known, because it cannot be read: " + e);
+            remarks.add(
+                    "The calls and invoice numbers of " + title + " are not known, because it cannot be read: " + e);
             return false;
         } finally {
             Folders.delete(folder);

@@ -102,8 +102,12 @@ public final class Restoration {
         var lines = new ArrayList<String>();
         try (var abandoned = restored.isNewest() ? null : abandoned(lines);
                 var store = open(parts.folder(), restored)) {
-            lines.addAll(new OtherTimelines(config, place, work, progress, store).besideContinuous(restored.moment()));
-            lines.addAll(AfterRestore.record(store, abandoned, restored.moment()));
+            lines.addAll(AfterRestore.record(
+                    store,
+                    abandoned,
+                    restored.moment(),
+                    calls -> new OtherTimelines(config, place, work, progress, store, calls)
+                            .besideContinuous(restored.moment())));
         }
         return lines;
     }

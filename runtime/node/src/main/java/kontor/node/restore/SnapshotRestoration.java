@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import kontor.kernel.port.Meters;
 import kontor.node.config.NodeConfig;
 import kontor.node.restore.BackupSource.Snapshot;
@@ -45,8 +46,9 @@ public final class SnapshotRestoration {
             try (var store = open(restored)) {
                 var result = parts.check(store, restored, Purpose.RESTORE);
                 if (onDamage.accepts(result)) {
-                    result.remarks().addAll(reserveLaterNumbers(store, restored.moment()));
-                    result.remarks().addAll(AfterRestore.record(store, null, restored.moment()));
+                    var moment = restored.moment();
+                    result.remarks()
+                            .addAll(AfterRestore.record(store, null, moment, calls -> readLater(store, moment, calls)));
                 }
                 return result;
             }
@@ -56,14 +58,15 @@ public final class SnapshotRestoration {
     }
 
     // A destination that is lost or unreachable may be the very reason to restore a snapshot.
-    private List<String> reserveLaterNumbers(JournalStore store, Instant moment) throws IOException {
+    private List<String> readLater(JournalStore store, Instant moment, Consumer<JournalStore> listCalls)
+            throws IOException {
         try {
             var place = Places.ofBackup(config.source()).orElse(null);
             return place == null
-                    ? List.of()
-                    : new OtherTimelines(config, place, work, progress, store).besideSnapshot(moment);
+                    ? List.of("Calls after the snapshot cannot be listed, because backup.to is not set.")
+                    : new OtherTimelines(config, place, work, progress, store, listCalls).besideSnapshot(moment);
         } catch (KontorException e) {
-            return List.of("The invoice numbers in backup.to are not known, because it cannot be read: " + e);
+            return List.of("The calls and invoice numbers in backup.to are not known, because it cannot be read: " + e);
         }
     }
 
