@@ -16,6 +16,7 @@ import kontor.kernel.run.StepKind;
 import kontor.testkit.virtual.Outside;
 import kontor.testkit.virtual.Witness.Call;
 import kontor.virtual.DefaultAnswers;
+import kontor.virtual.VirtualStripe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,10 @@ public final class OutsideWorld implements Outside {
     @Override
     public Provisions provisions() {
         return provisions;
+    }
+
+    VirtualStripe stripe() {
+        return defaults.stripeAccount();
     }
 
     List<Call> calls() {

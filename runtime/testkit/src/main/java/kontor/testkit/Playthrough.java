@@ -33,6 +33,7 @@ import kontor.kernel.release.RowFill;
 import kontor.kernel.run.Retention;
 import kontor.kernel.shard.Effect.Result;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.testkit.memory.MemoryStore;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Submission;
@@ -86,12 +87,13 @@ final class Playthrough {
     }
 
     void play(List<StoryEvent> events) {
-        events.forEach(this::play);
+        var customers = new TestCustomers(this);
+        events.forEach(event -> play(event, customers));
         node.awaitIdle();
         submissions.forEach(Playthrough::check);
     }
 
-    private void play(StoryEvent event) {
+    private void play(StoryEvent event, TestCustomers customers) {
         switch (event) {
             case StoryEvent.Given(var noun, var entity) -> given(noun.name(), Json.of(entity), List.of());
             case StoryEvent.Unmigrated(var noun, var entity) -> unmigrated(noun.name(), Json.of(entity));
@@ -105,6 +107,7 @@ final class Playthrough {
                 node.awaitIdle();
                 when(verb.name(), payload.apply(new Rehearsed(this)));
             }
+            case StoryEvent.Paying(var action) -> action.accept(customers);
             case StoryEvent.After(var duration) -> node.advance(duration);
             case StoryEvent.Until(var time) -> node.advanceTo(time);
         }
@@ -169,7 +172,7 @@ final class Playthrough {
         }
     }
 
-    private void when(String type, Object payload) {
+    void when(String type, Object payload) {
         submit(type, payload);
         node.awaitIdle();
     }
@@ -196,7 +199,7 @@ final class Playthrough {
     private void submit(String type, Object payload) {
         var inbound = inbound(type, payload);
         // A story may play a provider's webhook, which no client can post to a node.
-        var internal = WebhookWords.isInternal(payload.getClass());
+        var internal = WebhookWords.isInternal(payload.getClass()) || payload instanceof CheckoutLink.Advance;
         submissions.add(
                 node.submit(internal ? Admission.admitInternal(model, inbound) : Admission.admit(model, inbound)));
     }

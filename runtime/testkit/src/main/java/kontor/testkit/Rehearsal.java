@@ -178,6 +178,21 @@ public final class Rehearsal {
         return add(new StoryEvent.WhenAll(verb, List.copyOf(payloads)));
     }
 
+    /** Sets a customer's default payment method from this point of the story on. */
+    public Rehearsal givenPaymentMethod(String customer, TestPaymentMethod method) {
+        return whenCustomers(customers -> customers.setPaymentMethod(customer, method));
+    }
+
+    /** Lets a customer pay, or save a method, through the checkout link with this id. Nothing is paid if the link is closed or the card is declined. */
+    public Rehearsal whenPays(String link, TestPaymentMethod method) {
+        return whenCustomers(customers -> customers.pay(link, method));
+    }
+
+    /** Lets customers act step by step. The action is repeated with the story, and must do the same each time. */
+    public Rehearsal whenCustomers(Consumer<TestCustomers> action) {
+        return add(new StoryEvent.Paying(action));
+    }
+
     /** Time passes. */
     public Rehearsal after(Duration duration) {
         return add(new StoryEvent.After(duration));

@@ -4,6 +4,7 @@ import static kontor.testkit.Playthrough.join;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.UnreadableRows;
+import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.where.Filter;
@@ -187,6 +189,20 @@ public final class Rehearsed {
     /** Calls of the outside world, in order; a crash may repeat one, with the same key. */
     public List<Call> calls() {
         return playthrough.outside().calls();
+    }
+
+    /** Returns the money that the simulated Stripe has collected by now, oldest first. It does not know the payments of stubs. */
+    public List<TestCharge> charges() {
+        return playthrough.outside().stripe().intents().stream()
+                .filter(intent -> intent.state(playthrough.now()) == StripeCheckout.State.SUCCEEDED)
+                .map(intent -> new TestCharge(
+                        intent.id(),
+                        intent.customer(),
+                        intent.purpose(),
+                        intent.amount(),
+                        intent.currency(),
+                        intent.refunds().values().stream().reduce(BigDecimal.ZERO, BigDecimal::add)))
+                .toList();
     }
 
     /** Everything that happened, in order. */

@@ -3,6 +3,7 @@ package kontor.testkit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
@@ -26,6 +27,9 @@ sealed interface StoryEvent {
 
     /** A message comes from outside, with a payload computed from the world at that moment. */
     record WhenSeeing(Verb<?> verb, Function<Rehearsed, ?> payload) implements StoryEvent {}
+
+    /** Customers act at Stripe. */
+    record Paying(Consumer<TestCustomers> action) implements StoryEvent {}
 
     /** Time passes. */
     record After(Duration duration) implements StoryEvent {}

@@ -11,6 +11,7 @@ import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.SchemaFiller;
 import kontor.kernel.model.SimulatedTurns;
+import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.run.RandomTokens;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
@@ -30,13 +31,19 @@ public final class DefaultAnswers {
     public static final Instant START = Instant.parse("2026-11-02T09:00:00Z");
 
     private final RateCounter rates = new RateCounter();
+    private final VirtualStripe account = new VirtualStripe();
+
+    /** Returns the Stripe account behind the answers. */
+    public VirtualStripe stripeAccount() {
+        return account;
+    }
 
     /** Returns the answer to a call. Refused for an operation that has no default. */
     public JsonNode to(Call call, Instant now) {
         return switch (call.connector()) {
             case "rates" -> rates.take(call, now);
             case "ai" -> ai(call);
-            case "stripe" -> stripe(call);
+            case "stripe" -> stripe(call, now);
             case "shippo" -> shippo(call);
             default -> other(call);
         };
@@ -113,14 +120,27 @@ public final class DefaultAnswers {
         };
     }
 
-    private static JsonNode stripe(Call call) {
+    private Object checkout(Call call, Instant now) {
+        var request = call.request();
+        return switch (call.operation()) {
+            case StripeCheckout.ADDRESS -> "https://kontor.invalid";
+            case StripeCheckout.CUSTOMER -> VirtualStripe.customer(request.asText());
+            case StripeCheckout.CREATE ->
+                account.create(id("cs_", call), read(request, StripeCheckout.NewSession.class), now);
+            case StripeCheckout.LIST ->
+                new StripeCheckout.Sessions(account.sessions(
+                        read(request, StripeCheckout.Query.class).link(), now));
+            case StripeCheckout.EXPIRE -> account.expire(request.asText(), now);
+            case StripeCheckout.KEEP_METHOD -> account.keepMethod(request.asText());
+            default -> throw unknown(call);
+        };
+    }
+
+    private JsonNode stripe(Call call, Instant now) {
         return Json.of(
                 switch (call.operation()) {
-                    case "createPaymentIntent" -> {
-                        var wanted = read(call.request(), StripeApi.NewPaymentIntent.class);
-                        yield new StripeApi.PaymentIntent(
-                                id("pi_", call), "succeeded", wanted.amount(), wanted.customer(), null);
-                    }
+                    case "createPaymentIntent" ->
+                        account.charge(id("pi_", call), read(call.request(), StripeApi.NewPaymentIntent.class), now);
                     case "createConnectedAccount" -> {
                         var wanted = read(call.request(), StripeApi.NewConnectedAccount.class);
                         yield new StripeApi.ConnectedAccount(id("acct_", call), wanted.email(), wanted.type());
@@ -133,17 +153,13 @@ public final class DefaultAnswers {
                     case "accountStatus" ->
                         new StripeApi.AccountStatus(call.request().asText(), "active", "active", true, List.of());
                     case "paymentStatus", "refundStatus" ->
-                        new StripeApi.Standing(call.request().asText(), "succeeded", null);
+                        account.standing(call.request().asText(), now);
                     case "transfer" -> {
                         var wanted = read(call.request(), StripeApi.NewTransfer.class);
                         yield new StripeApi.Transfer(id("tr_", call), wanted.amount(), wanted.destination());
                     }
-                    case "refund" -> {
-                        var wanted = read(call.request(), StripeApi.NewRefund.class);
-                        yield new StripeApi.Refund(
-                                id("re_", call), "succeeded", wanted.amount(), wanted.paymentIntent());
-                    }
-                    default -> throw unknown(call);
+                    case "refund" -> account.refund(id("re_", call), read(call.request(), StripeApi.NewRefund.class));
+                    default -> checkout(call, now);
                 });
     }
 

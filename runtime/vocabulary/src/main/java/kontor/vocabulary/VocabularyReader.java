@@ -65,7 +65,8 @@ final class VocabularyReader {
             taken.keySet()
                     .removeIf(name -> name.startsWith("Webhook")
                             || name.equals("InvoiceNumbering")
-                            || name.equals("AgentExchange"));
+                            || name.equals("AgentExchange")
+                            || name.equals("CheckoutLink"));
         }
         return taken;
     }

@@ -23,6 +23,7 @@ import kontor.sdk.Rule;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API.KeyIssued;
 import kontor.sdk.builtin.ApiKey;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Event;
@@ -180,6 +181,21 @@ public final class BuiltIn implements Business {
                 sleep(days(1));
             }
         }
+    }
+
+    /** {@code $.CheckoutLink}. */
+    static final class Checkout {
+        final Rule request = on($.CheckoutLink.request, wanted -> LinkRequests.request(wanted));
+
+        final Rule cancel =
+                on($.CheckoutLink.cancel, wanted -> LinkRequests.advance(wanted.id(), CheckoutLink.Reason.CANCEL));
+
+        final Rule advance = on($.CheckoutLink.advance, step -> LinkAdvance.advance(step))
+                .retry(LinkAdvance.RETRY)
+                .inOrder();
+
+        final Rule webhook =
+                on($.Webhook.received, hook -> LinkRequests.hint(hook)).when(hook -> LinkRequests.concernsLink(hook));
     }
 
     /** {@code $.API}. */

@@ -15,8 +15,9 @@ import java.util.Set;
 import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
-import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink.Advance;
+import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.Status;
@@ -73,14 +74,30 @@ final class Charging {
         if (invoice.status() != Invoice.Status.OPEN) {
             throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
         }
-        var payment =
-                due(known, wanted(id, invoice.account(), invoice.amountAfterCredits(), invoice.currency(), id, null));
+        var payment = due(known, wanted(invoice));
+        if (payment.link() != null) {
+            return besideLink(wanted(invoice), description(invoice));
+        }
         // See Crediting for the order of these steps.
         var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
         if (current.amountAfterCredits().compareTo(invoice.amountAfterCredits()) < 0) {
             payment = db.update($.Payment, id, $.Payment.amount.to(current.amountAfterCredits()));
         }
-        return take(payment, "Invoice " + Objects.requireNonNullElse(invoice.reference(), id));
+        return take(payment, description(invoice));
+    }
+
+    static String description(Invoice invoice) {
+        return "Invoice " + Objects.requireNonNullElse(invoice.reference(), invoice.id());
+    }
+
+    /** Charges a payment that the customer has also been asked for. */
+    private static Payment besideLink(Payment wanted, String description) {
+        var held = send($.CheckoutLink.advance, Advance.of(wanted, Reason.HOLD));
+        return held.mayCharge() ? report(attempt(held.payment(), description, false)) : held.payment();
+    }
+
+    private static Payment report(Payment outcome) {
+        return send($.CheckoutLink.advance, Advance.of(outcome, Reason.CHARGED)).payment();
     }
 
     private static void markPaid(String invoice) {
@@ -96,7 +113,7 @@ final class Charging {
     }
 
     // The id may have been that of an order, or of an invoice that was deleted or edited.
-    private static void requireCovers(Payment payment, Invoice invoice) {
+    static void requireCovers(Payment payment, Invoice invoice) {
         if (payment.order() != null
                 || !Amounts.isSame(payment.currency(), invoice.currency())
                 || payment.amount().compareTo(Amounts.round(invoice.amount(), invoice.currency())) > 0
@@ -111,7 +128,7 @@ final class Charging {
     }
 
     // It may be the payment of a deleted invoice with the same id.
-    private static void requireKept(Payment payment, Invoice invoice) {
+    static void requireKept(Payment payment, Invoice invoice) {
         if (payment.amount().subtract(refunded(payment)).compareTo(invoice.amountAfterCredits()) < 0) {
             throw refuse("the payment " + payment.id() + " has been refunded, and does not pay this invoice;"
                     + " void this invoice, and create another");
@@ -128,17 +145,28 @@ final class Charging {
 
     /** Polls a pending payment, and returns whether the provider has now decided it. */
     static boolean look(Payment pending) {
+        if (pending.link() != null) {
+            return true;
+        }
         var standing = api.stripe.paymentStatus(Objects.requireNonNull(pending.intent()));
         var status = status(standing.status());
         var payment = db.get($.Payment, pending.id());
-        if (payment.status() != Status.DUE || !Objects.equals(payment.intent(), pending.intent())) {
+        if (payment.status() != Status.DUE
+                || payment.link() != null
+                || !Objects.equals(payment.intent(), pending.intent())) {
             return true;
         }
         if (status == Status.DUE) {
             return false;
         }
-        var error = standing.error() == null ? standing.status() : standing.error();
-        note(payment, status, pending.intent(), status == Status.SUCCEEDED ? null : error);
+        note(
+                payment,
+                answered(
+                        payment,
+                        Objects.requireNonNull(pending.intent()),
+                        standing.status(),
+                        standing.error(),
+                        standing.declineCode()));
         if (status == Status.SUCCEEDED && payment.invoice() != null) {
             db.find($.Invoice, payment.invoice())
                     .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
@@ -157,11 +185,22 @@ final class Charging {
         }
         known.ifPresent(payment -> requireSame(payment, wanted));
         if (known.filter(Charging::settled).isEmpty()) {
-            take(due(known, wanted), "Order " + order.order());
+            var payment = due(known, wanted);
+            var description = "Order " + order.order();
+            if (payment.link() == null) {
+                take(payment, description);
+            } else {
+                besideLink(wanted, description);
+            }
         }
     }
 
-    private static Payment wanted(
+    static Payment wanted(Invoice invoice) {
+        return wanted(
+                invoice.id(), invoice.account(), invoice.amountAfterCredits(), invoice.currency(), invoice.id(), null);
+    }
+
+    static Payment wanted(
             String id,
             String account,
             BigDecimal amount,
@@ -172,13 +211,11 @@ final class Charging {
                 id, account, invoice, order, Amounts.round(amount, currency), Status.DUE, null, null, currency);
     }
 
-    private static void requireSame(Payment payment, Payment wanted) {
+    static void requireSame(Payment payment, Payment wanted) {
         if (payment.order() == null) {
             throw refuse("the payment " + payment.id() + " is for an invoice; an order needs an id of its own");
         }
-        var same = payment.amount().compareTo(wanted.amount()) == 0
-                && Amounts.isSame(payment.currency(), wanted.currency());
-        if (settled(payment) && !same) {
+        if (settled(payment) && !isSameAmount(payment, wanted)) {
             throw refuse("the order " + payment.id() + " is paid already, with "
                     + Amounts.text(payment.amount(), payment.currency()) + " and not "
                     + Amounts.text(wanted.amount(), wanted.currency()));
@@ -187,6 +224,15 @@ final class Charging {
             throw refuse("the order " + payment.id()
                     + " is paid already, by another customer; give this order an id of its own");
         }
+    }
+
+    static boolean isSameAmount(Payment one, Payment other) {
+        return one.amount().compareTo(other.amount()) == 0 && Amounts.isSame(one.currency(), other.currency());
+    }
+
+    /** Whether a run may have sent its charge, and has no answer yet. */
+    static boolean isInFlight(Payment payment) {
+        return payment.status() == Status.DUE && payment.error() == null && payment.intent() == null;
     }
 
     /** Whether a payment has succeeded, or is pending at the provider. */
@@ -199,7 +245,10 @@ final class Charging {
         if (known.isEmpty()) {
             return db.create($.Payment, wanted);
         }
-        if (known.get().status() == Status.DUE && known.get().error() == null) {
+        if (known.get().link() != null) {
+            return known.get();
+        }
+        if (isInFlight(known.get())) {
             throw refuse("what became of the payment " + wanted.id()
                     + " is not known yet: an earlier run has charged and got no answer; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it charges once");
@@ -219,24 +268,72 @@ final class Charging {
     }
 
     private static Payment take(Payment payment, String description) {
+        return note(payment, attempt(payment, description, false));
+    }
+
+    /** Charges the default payment method, and returns the payment with the outcome, without storing it. */
+    static Payment attempt(Payment payment, String description, boolean isPresent) {
         if (payment.amount().signum() == 0) {
-            return note(payment, Status.SUCCEEDED, null, null);
+            return with(payment, Status.SUCCEEDED, null, null, null);
         }
-        var currency = Amounts.currency(payment.currency()).getCurrencyCode().toLowerCase(Locale.ROOT);
+        var wanted = new NewPaymentIntent(
+                payment.amount(),
+                code(payment.currency()),
+                payment.account(),
+                description,
+                null,
+                payment.link() == null ? null : isPresent);
         try {
             var intent = ScopedValue.where(CallAttempt.PURPOSE, "payment:" + payment.id())
-                    .call(() -> api.stripe.createPaymentIntent(
-                            new NewPaymentIntent(payment.amount(), currency, payment.account(), description)));
-            return note(payment, status(intent.status()), intent.id(), intent.succeeded() ? null : reason(intent));
+                    .call(() -> api.stripe.createPaymentIntent(wanted));
+            return answered(payment, intent.id(), intent.status(), intent.error(), intent.declineCode());
         } catch (KontorException e) {
             if (NO_PROVIDER.contains(e.code())) {
-                return note(payment, Status.DUE, null, e.toString());
+                return with(payment, Status.DUE, null, e.toString(), null);
             }
             if (REFUSED.contains(e.code())) {
-                return note(payment, Status.DECLINED, null, e.toString());
+                // Without a link, a run of an earlier release may have recorded this outcome without a code.
+                var lacksMethod = payment.link() != null && Code.NO_STRIPE_CUSTOMER.is(e.code());
+                return with(payment, Status.DECLINED, null, e.toString(), lacksMethod ? "no_payment_method" : null);
             }
             throw e;
         }
+    }
+
+    static String code(@Nullable Currency currency) {
+        return Amounts.currency(currency).getCurrencyCode().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns a payment with the provider's word on its intent. */
+    static Payment answered(
+            Payment payment, String intent, String word, @Nullable String error, @Nullable String declineCode) {
+        var status = status(word);
+        return with(
+                payment,
+                status,
+                intent,
+                status == Status.SUCCEEDED ? null : Objects.requireNonNullElse(error, word),
+                status == Status.DECLINED ? declineCode : null);
+    }
+
+    static Payment with(
+            Payment payment,
+            Status status,
+            @Nullable String intent,
+            @Nullable String error,
+            @Nullable String declineCode) {
+        return new Payment(
+                payment.id(),
+                payment.account(),
+                payment.invoice(),
+                payment.order(),
+                payment.amount(),
+                status,
+                intent,
+                error,
+                payment.currency(),
+                declineCode,
+                payment.link());
     }
 
     private static Status status(String word) {
@@ -247,27 +344,34 @@ final class Charging {
         };
     }
 
-    private static String reason(PaymentIntent intent) {
-        return intent.error() == null ? intent.status() : intent.error();
+    private static Payment note(Payment before, Payment outcome) {
+        var status = $.Payment.status.to(outcome.status());
+        var intent = outcome.intent() == null ? $.Payment.intent.clear() : $.Payment.intent.to(outcome.intent());
+        var error = outcome.error() == null ? $.Payment.error.clear() : $.Payment.error.to(outcome.error());
+        var code = outcome.declineCode() == null
+                ? $.Payment.declineCode.clear()
+                : $.Payment.declineCode.to(outcome.declineCode());
+        // The first form is the step that runs without decline codes have recorded.
+        var noted = Objects.equals(before.declineCode(), outcome.declineCode())
+                ? db.update($.Payment, before.id(), status, intent, error)
+                : db.update($.Payment, before.id(), status, intent, error, code);
+        if (noted.link() != null) {
+            return report(outcome);
+        }
+        announce(noted);
+        return noted;
     }
 
-    private static Payment note(Payment payment, Status status, @Nullable String intent, @Nullable String error) {
-        var noted = db.update(
-                $.Payment,
-                payment.id(),
-                $.Payment.status.to(status),
-                intent == null ? $.Payment.intent.clear() : $.Payment.intent.to(intent),
-                error == null ? $.Payment.error.clear() : $.Payment.error.to(error));
-        switch (status) {
-            case SUCCEEDED -> send($.Payment.succeeded, noted);
-            case DECLINED -> send($.Payment.failed, noted);
+    static void announce(Payment payment) {
+        switch (payment.status()) {
+            case SUCCEEDED -> send($.Payment.succeeded, payment);
+            case DECLINED -> send($.Payment.failed, payment);
             case DUE -> {
-                if (intent != null) {
-                    send($.Payment.pending, noted);
+                if (payment.intent() != null) {
+                    send($.Payment.pending, payment);
                 }
             }
         }
-        return noted;
     }
 
     private static String word(Enum<?> constant) {

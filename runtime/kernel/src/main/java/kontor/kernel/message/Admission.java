@@ -12,6 +12,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.model.WebhookWords;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,12 @@ public final class Admission {
                     Code.NOT_SENDABLE,
                     "/type",
                     inbound.type() + " is sent by the node alone; send Invoice.create with a series");
+        }
+        if (verb.shape().type() == CheckoutLink.Advance.class) {
+            throw Refusal.at(
+                    Code.NOT_SENDABLE,
+                    "/type",
+                    inbound.type() + " is sent by the node alone; send CheckoutLink.request or CheckoutLink.cancel");
         }
         if (!verb.external()) {
             throw Refusal.at(

@@ -23,6 +23,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.WebhookWords;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Change;
 import org.jetbrains.annotations.ApiStatus;
@@ -233,6 +234,12 @@ public final class HttpWrite {
                     Code.SUBSCRIPTION_NOT_WRITABLE,
                     "",
                     noun.name() + " is written by the node alone; use /subscriptions");
+        }
+        if (noun.shape().type() == CheckoutLink.class) {
+            throw Refusal.at(
+                    Code.INVALID_CHECKOUT,
+                    "",
+                    noun.name() + " is written by the node alone; send CheckoutLink.request or CheckoutLink.cancel");
         }
         data.put("noun", noun.name()).put("id", id);
         if (asked.ifMatch() != null) {

@@ -31,6 +31,28 @@ final class AddedComponents {
         String paymentIntent();
     }
 
+    private interface Declined {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String declineCode();
+    }
+
+    private interface Linked extends Declined {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String link();
+    }
+
+    private interface Charge {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        String paymentMethod();
+
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Boolean present();
+    }
+
     private interface Address {
         @JsonInclude(Include.NON_NULL)
         @Nullable
@@ -110,6 +132,10 @@ final class AddedComponents {
 
     static JsonMapper.Builder omitWhenNull(JsonMapper.Builder mapper) {
         return mapper.addMixIn(StripeApi.NewTransfer.class, Transfer.class)
+                .addMixIn(StripeApi.NewPaymentIntent.class, Charge.class)
+                .addMixIn(StripeApi.PaymentIntent.class, Declined.class)
+                .addMixIn(StripeApi.Standing.class, Declined.class)
+                .addMixIn(Payment.class, Linked.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)
                 .addMixIn(ShippoApi.NewReturn.class, Return.class)

@@ -47,12 +47,14 @@ public final class ModelBuilder {
     private final BiFunction<String, Object, String> fingerprint;
     private final WebhookWords webhooks;
     private final NumberingWords numbering;
+    private final CheckoutWords checkout;
     private final boolean ownsExchanges;
     private Lineage lineage = Lineage.NONE;
 
     private ModelBuilder(BiFunction<String, Object, String> fingerprint, Collection<Index> indexes) {
         this.webhooks = new WebhookWords(indexes);
         this.numbering = new NumberingWords(indexes);
+        this.checkout = new CheckoutWords(indexes, webhooks);
         this.ownsExchanges = TakenNames.include(indexes, AgentExchange.class);
         this.fingerprint = fingerprint;
     }
@@ -128,9 +130,10 @@ public final class ModelBuilder {
         index.nouns().stream()
                 .filter(webhooks::keeps)
                 .filter(numbering::keeps)
+                .filter(checkout::keeps)
                 .filter(noun -> !ownsExchanges || noun.type() != AgentExchange.class)
                 .forEach(noun -> noun(noun, origin));
-        index.verbs().stream().filter(webhooks::keeps).forEach(this::verb);
+        index.verbs().stream().filter(webhooks::keeps).filter(checkout::keeps).forEach(this::verb);
     }
 
     private void noun(Noun<?> noun, String origin) {
@@ -161,7 +164,9 @@ public final class ModelBuilder {
         var reply = verb instanceof Command<?, ?> command && command.reply().isRecord()
                 ? Shapes.struct(command.reply())
                 : null;
-        var external = !WebhookWords.isInternal(verb.payload()) && !NumberingWords.isInternal(verb);
+        var external = !WebhookWords.isInternal(verb.payload())
+                && !NumberingWords.isInternal(verb)
+                && !CheckoutWords.isInternal(verb);
         var model = new VerbModel(
                 verb.name(),
                 kind,
@@ -278,7 +283,7 @@ public final class ModelBuilder {
     }
 
     private void rule(String name, String business, Rule rule) {
-        if (!webhooks.keeps(name) || !numbering.keeps(name)) {
+        if (!webhooks.keeps(name) || !numbering.keeps(name) || !checkout.keeps(name)) {
             return;
         }
         var model = switch (rule) {

@@ -38,7 +38,11 @@ public final class Resumption implements Trial {
             "32f9ce5b79cb12f8bc42bc453e2b50d7",
             "6554cf279d42d7fc23565f8884f4c1d0",
             "27aa4c12a03f6c840654931cd3f4cddd",
-            "f2385c5200d975eb5c7c80885e58b5b9");
+            "f2385c5200d975eb5c7c80885e58b5b9",
+            "a6c9766976168bcf348b264a729dd6e7",
+            "e97b91ffd7ab24a526e81168aaac2734",
+            "f0f92f687284fdff4e2042734e0d46cd",
+            "44718db08b0405637f56107fb013de3e");
 
     private final Ticket ticket;
     private final RunHost host;

@@ -27,14 +27,18 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge a6c9766976168bcf348b264a729dd6e7
-                            BuiltIn.Billing.credit e97b91ffd7ab24a526e81168aaac2734
+                            BuiltIn.Billing.charge b076a52ccf0914db9378da2938b69047
+                            BuiltIn.Billing.credit dd0ea35ec23faf21eddd17197734d08e
                             BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
-                            BuiltIn.Billing.payment f0f92f687284fdff4e2042734e0d46cd
-                            BuiltIn.Billing.pendingPayment 44718db08b0405637f56107fb013de3e
+                            BuiltIn.Billing.payment 702c44dd752e39a06f27431848961256
+                            BuiltIn.Billing.pendingPayment 6b8a1a612a69438b2a4e53c74c112965
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
                             BuiltIn.Billing.refund 3e32b5f88edaf97bce0a635e22498583
+                            BuiltIn.Checkout.advance ffb36760a64ae8453e25573a094cd3e1
+                            BuiltIn.Checkout.cancel 2f88ef64735212ec24a41dc63c3fbfb7
+                            BuiltIn.Checkout.request 98dd118943cc5b88b0534979f19280ad
+                            BuiltIn.Checkout.webhook 884d58d7541e2a1ab9d83cd457229468
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51

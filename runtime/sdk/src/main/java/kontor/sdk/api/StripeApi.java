@@ -28,13 +28,21 @@ public final class StripeApi {
      * @param amount the amount, with as many decimal places as the currency has
      * @param customer the payer, as the rule named them
      * @param error Stripe's explanation, if the payment was declined
+     * @param declineCode Stripe's code for the decline, such as {@code insufficient_funds}
      */
     public record PaymentIntent(
             String id,
             String status,
             BigDecimal amount,
             @Nullable String customer,
-            @Nullable String error) {
+            @Nullable String error,
+            @Nullable String declineCode) {
+        /** Creates one without a decline code. */
+        public PaymentIntent(
+                String id, String status, BigDecimal amount, @Nullable String customer, @Nullable String error) {
+            this(id, status, amount, customer, error, null);
+        }
+
         /** Returns whether the money has been collected. */
         public boolean succeeded() {
             return status.equals("succeeded");
@@ -42,19 +50,33 @@ public final class StripeApi {
     }
 
     /**
-     * A request for a payment intent, which is confirmed immediately with the customer's default payment method.
+     * A request for a payment intent, which is confirmed immediately with a saved payment method.
      *
      * @param amount the amount to charge
      * @param currency the three-letter code
      * @param customer the payer: Stripe's id ({@code cus_...}), a mail address that Stripe knows, or your own id,
      *     stored in the customer's {@code kontor} metadata at Stripe. Refused (KON-4214) if no customer matches
      * @param description the text that Stripe displays
+     * @param paymentMethod one of the customer's payment methods ({@code pm_...}); null for their default
+     * @param present true if the customer has just asked for this charge. It is declined if the bank wants them to authenticate
      */
     public record NewPaymentIntent(
             BigDecimal amount,
             String currency,
             String customer,
-            @Nullable String description) {}
+            @Nullable String description,
+            @Nullable String paymentMethod,
+            @Nullable Boolean present) {
+        /** Creates a request to charge the default payment method in the customer's absence. */
+        public NewPaymentIntent(BigDecimal amount, String currency, String customer, @Nullable String description) {
+            this(amount, currency, customer, description, null, null);
+        }
+
+        /** Returns a copy that charges this payment method. */
+        public NewPaymentIntent withPaymentMethod(String id) {
+            return new NewPaymentIntent(amount, currency, customer, description, id, present);
+        }
+    }
 
     /**
      * The account of a party that is paid through the business. It cannot receive transfers until its owner has been
@@ -156,9 +178,18 @@ public final class StripeApi {
      * @param id Stripe's id
      * @param status as in {@link PaymentIntent} or {@link Refund}
      * @param error the reason why it failed or is not complete, if Stripe gives one
+     * @param declineCode Stripe's code for a declined payment
      */
     public record Standing(
-            String id, String status, @Nullable String error) {}
+            String id,
+            String status,
+            @Nullable String error,
+            @Nullable String declineCode) {
+        /** Creates one without a decline code. */
+        public Standing(String id, String status, @Nullable String error) {
+            this(id, status, error, null);
+        }
+    }
 
     /** A request for a refund. */
     public record NewRefund(String paymentIntent, BigDecimal amount) {}

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param intent the provider's id of the payment
  * @param error the provider's reason for declining it, or the reason why it is still due
  * @param currency the currency; null for euros
+ * @param declineCode Stripe's code for a decline, such as {@code insufficient_funds} or {@code authentication_required}. With a link, it is
+ *     {@code no_payment_method} if Stripe knows no default payment method or no such customer
+ * @param link the {@link CheckoutLink} through which the customer was asked to pay
  */
 @Noun(verbs = {"succeeded", "failed", "pending"})
 public record Payment(
@@ -35,7 +38,23 @@ public record Payment(
         @Indexed Status status,
         @Nullable String intent,
         @Nullable String error,
-        @Nullable Currency currency) {
+        @Nullable Currency currency,
+        @Nullable String declineCode,
+        @Nullable String link) {
+    /** Creates a payment without a decline code or a link. */
+    public Payment(
+            String id,
+            String account,
+            @Nullable String invoice,
+            @Nullable String order,
+            BigDecimal amount,
+            Status status,
+            @Nullable String intent,
+            @Nullable String error,
+            @Nullable Currency currency) {
+        this(id, account, invoice, order, amount, status, intent, error, currency, null, null);
+    }
+
     /** Creates a payment in euros. */
     public Payment(
             String id,
@@ -54,6 +73,28 @@ public record Payment(
         DUE,
         SUCCEEDED,
         DECLINED
+    }
+
+    /**
+     * Money has arrived that was not owed. It is sent instead of {@code succeeded}, and nothing is refunded unless a rule does so.
+     *
+     * @param payment the id of the payment that holds the money
+     * @param link the id of the order or invoice for which it was meant
+     * @param account the payer
+     * @param amount the amount
+     * @param currency the currency; null for euros
+     */
+    @Verb("unexpected")
+    public record Unexpected(
+            @Subject String payment,
+            String link,
+            String account,
+            BigDecimal amount,
+            @Nullable Currency currency) {
+        /** Returns the request that gives all of it back. */
+        public Refund.Process refund() {
+            return new Refund.Process(null, payment, amount, currency);
+        }
     }
 
     /**

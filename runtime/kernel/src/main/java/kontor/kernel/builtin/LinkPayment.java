@@ -1,0 +1,154 @@
+package kontor.kernel.builtin;
+
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.where;
+
+import java.util.Objects;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink.Purpose;
+import kontor.sdk.builtin.CheckoutLink.Status;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import org.jspecify.annotations.Nullable;
+
+/** Books the money of a checkout link. Once a payment names its link, only this class decides its status and sends its events. */
+final class LinkPayment {
+    /** The error of a payment that nobody has tried yet. Without an error, it would count as in flight. */
+    static final String WAITING = "the customer has been asked to pay";
+
+    private final LinkState link;
+    private @Nullable Payment stored;
+
+    LinkPayment(LinkState link) {
+        this.link = link;
+    }
+
+    /** Reads the payment, and takes it over if it does not name the link yet. */
+    void load() {
+        if (link.payment == null) {
+            return;
+        }
+        var row = db.find($.Payment, link.id).orElse(null);
+        if (row == null && db.tryCreate($.Payment, link.payment())) {
+            row = link.payment();
+        } else if (row == null || row.link() == null) {
+            // A charge that is in flight sees this when it writes its outcome.
+            row = db.update($.Payment, link.id, $.Payment.link.to(link.id));
+            link.payment = row;
+        } else if (!Charging.isInFlight(row)) {
+            // Such a charge has written it, or an operator.
+            charged(row, true);
+        }
+        stored = row;
+    }
+
+    /** Books the outcome of a charge without the payment page. */
+    void charged(Payment outcome, boolean reportsDecline) {
+        var isOld = outcome.status() == Payment.Status.DECLINED && link.booked.contains(outcome.intent());
+        if (link.isCharging() && !isOld) {
+            set(outcome, reportsDecline);
+        } else if (Charging.settled(outcome)) {
+            found(outcome);
+        }
+    }
+
+    /** Books what Stripe shows about an intent, however often it is seen. */
+    void found(Payment outcome) {
+        var payment = link.payment();
+        var isKnown = Objects.equals(payment.intent(), outcome.intent());
+        if (link.booked.contains(outcome.intent())
+                || (isKnown && (link.hasMoney() || payment.status() == outcome.status()))) {
+            return;
+        }
+        if (isKnown || (!Charging.settled(payment) && Charging.isSameAmount(payment, outcome))) {
+            set(outcome, !link.abandoned);
+            if (outcome.status() == Payment.Status.DECLINED) {
+                link.ending = Status.FAILED;
+            }
+        } else if (outcome.status() == Payment.Status.SUCCEEDED && outcome.intent() instanceof String intent) {
+            var surplus = new Payment(
+                    intent,
+                    link.account,
+                    null,
+                    null,
+                    outcome.amount(),
+                    outcome.status(),
+                    intent,
+                    null,
+                    outcome.currency());
+            if (db.tryCreate($.Payment, surplus)) {
+                unexpected(surplus);
+            }
+        }
+        if (outcome.status() != Payment.Status.DUE && outcome.intent() != null) {
+            link.booked.add(outcome.intent());
+        }
+    }
+
+    private void set(Payment outcome, boolean reportsDecline) {
+        var payment = Charging.with(
+                link.payment(), outcome.status(), outcome.intent(), outcome.error(), outcome.declineCode());
+        link.payment = payment;
+        // An open invoice is owed even if its link is closed.
+        if (link.hasMoney() && link.purpose == Purpose.INVOICE) {
+            var open = where($.Invoice.status.is(Invoice.Status.OPEN));
+            link.abandoned = db.tryUpdate($.Invoice, link.id, open, $.Invoice.status.to(Invoice.Status.PAID))
+                            .isEmpty()
+                    && payment.intent() != null;
+        }
+        if (link.hasMoney() && link.abandoned) {
+            link.ending = Status.CANCELLED;
+            unexpected(payment);
+        } else if (reportsDecline || payment.status() != Payment.Status.DECLINED) {
+            link.events.add(() -> Charging.announce(payment));
+        }
+    }
+
+    private void unexpected(Payment payment) {
+        var event =
+                new Payment.Unexpected(payment.id(), link.id, payment.account(), payment.amount(), payment.currency());
+        link.events.add(() -> send($.Payment.unexpected, event));
+    }
+
+    /** Gives the payment the payer and amount of another. No money may be on its way. */
+    void askFor(Payment wanted) {
+        if (!wanted.account().equalsIgnoreCase(link.account)) {
+            link.customer = null;
+            link.token = null;
+            link.url = null;
+        }
+        link.account = wanted.account();
+        link.currency = wanted.currency();
+        link.payment = waiting(wanted);
+    }
+
+    static Payment waiting(Payment wanted) {
+        return new Payment(
+                wanted.id(),
+                wanted.account(),
+                wanted.invoice(),
+                wanted.order(),
+                wanted.amount(),
+                Payment.Status.DUE,
+                null,
+                WAITING,
+                wanted.currency(),
+                null,
+                wanted.id());
+    }
+
+    void save() {
+        if (link.payment == null) {
+            return;
+        }
+        if (link.status.isClosed() && WAITING.equals(link.payment().error())) {
+            link.payment =
+                    Charging.with(link.payment(), Payment.Status.DECLINED, null, "the customer has not paid", null);
+        }
+        if (!link.payment().equals(stored)) {
+            db.upsert($.Payment, link.payment());
+            stored = link.payment;
+        }
+    }
+}

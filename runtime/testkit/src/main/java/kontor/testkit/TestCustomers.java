@@ -1,0 +1,73 @@
+package kontor.testkit;
+
+import java.util.HashMap;
+import java.util.Map;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.CheckoutLink.Reason;
+import kontor.virtual.VirtualStripe;
+
+/** Plays customers and Stripe at one moment of a rehearsal. A {@code link} is the id of a {@link CheckoutLink}. */
+public final class TestCustomers {
+    private final Playthrough playthrough;
+    private final VirtualStripe stripe;
+
+    /** The session that each link has last led to, as if the browser's tab were still open. */
+    private final Map<String, String> tabs = new HashMap<>();
+
+    TestCustomers(Playthrough playthrough) {
+        this.playthrough = playthrough;
+        this.stripe = playthrough.outside().stripe();
+    }
+
+    /** Returns the world as it is now. */
+    public Rehearsed world() {
+        return new Rehearsed(playthrough);
+    }
+
+    /** Changes a customer's default payment method, as when a card expires. */
+    public void setPaymentMethod(String customer, TestPaymentMethod method) {
+        stripe.setDefault(customer, method.atStripe());
+    }
+
+    /** Opens a link, and returns whether it leads to a payment page. */
+    public boolean open(String link) {
+        var seen = advance(link, Reason.VISIT);
+        if (seen.isOpen() && seen.progress().session() instanceof String session) {
+            tabs.put(link, session);
+            return true;
+        }
+        return false;
+    }
+
+    /**
+     * Submits the page that the link last led to, however long ago, and returns whether Stripe has accepted it. The customer does not return, and
+     * no webhook arrives.
+     */
+    public boolean submit(String link, TestPaymentMethod method) {
+        var session = tabs.get(link);
+        var chosen = method.atStripe();
+        return session != null && chosen != null && stripe.submit(session, chosen, playthrough.now());
+    }
+
+    /** Tells the node to look at a link, as a webhook or a returning customer does. */
+    public void report(String link) {
+        advance(link, Reason.LOOK);
+    }
+
+    /** Opens a link, submits its page and returns from it. The result says whether Stripe has accepted the page. */
+    public boolean pay(String link, TestPaymentMethod method) {
+        var isAccepted = open(link) && submit(link, method);
+        if (isAccepted) {
+            report(link);
+        }
+        return isAccepted;
+    }
+
+    private CheckoutLink advance(String link, Reason reason) {
+        playthrough.when($.CheckoutLink.advance.name(), CheckoutLink.Advance.of(link, reason));
+        return world().find($.CheckoutLink, link)
+                .orElseThrow(() -> new AssertionError(
+                        "there is no checkout link '" + link + "'; there are " + world().ids($.CheckoutLink.name())));
+    }
+}

@@ -1,0 +1,231 @@
+package kontor.virtual;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.StripeCheckout;
+import kontor.kernel.port.StripeCheckout.NewSession;
+import kontor.kernel.port.StripeCheckout.Session;
+import kontor.kernel.port.StripeCheckout.State;
+import kontor.sdk.KontorException;
+import kontor.sdk.api.StripeApi;
+import kontor.sdk.api.StripeApi.NewPaymentIntent;
+import kontor.sdk.api.StripeApi.PaymentIntent;
+import kontor.sdk.api.StripeApi.Standing;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** The customers, payments and Checkout sessions of a Stripe account in virtual time. Unless told otherwise, everybody has a good card. */
+public final class VirtualStripe {
+    private static final Duration DEBIT = Duration.ofDays(5);
+    private static final String CUSTOMER = "cus_";
+    private static final Method CARD = new Method(null, false);
+
+    private final Map<String, Optional<Method>> defaults = new HashMap<>();
+    private final Map<String, Intent> intents = new LinkedHashMap<>();
+    private final Map<String, Visit> sessions = new HashMap<>();
+    private final Map<String, List<Visit>> byLink = new HashMap<>();
+
+    /** A payment method. A debit shows its {@code declineCode} only after days. */
+    public record Method(@Nullable String declineCode, boolean isDebit) {}
+
+    /**
+     * An attempt to take money.
+     *
+     * @param purpose the id of the order or invoice, if it has one
+     * @param refunds the amounts by the ids of their refunds
+     */
+    public record Intent(
+            String id,
+            String customer,
+            @Nullable String purpose,
+            BigDecimal amount,
+            String currency,
+            @Nullable String declineCode,
+            Instant decided,
+            Map<String, BigDecimal> refunds) {
+        public State state(Instant now) {
+            if (now.isBefore(decided)) {
+                return State.PROCESSING;
+            }
+            return declineCode == null ? State.SUCCEEDED : State.FAILED;
+        }
+
+        Standing standing(Instant now) {
+            return state(now) == State.FAILED
+                    ? new Standing(id, "declined", "The payment was declined.", declineCode)
+                    : new Standing(id, state(now).name().toLowerCase(Locale.ROOT), null);
+        }
+    }
+
+    private static final class Visit {
+        final String id;
+        final NewSession wanted;
+        Instant expires;
+
+        @Nullable
+        Intent intent;
+
+        Method method = CARD;
+
+        Visit(String id, NewSession wanted, Instant now) {
+            this.id = id;
+            this.wanted = wanted;
+            expires = now.plusSeconds(
+                    Math.clamp(Duration.between(now, wanted.expires()).toSeconds(), 1_800, 86_400));
+        }
+
+        String customer() {
+            return wanted.customer().substring(CUSTOMER.length());
+        }
+
+        Session at(Instant now) {
+            if (intent == null) {
+                return now.isBefore(expires)
+                        ? new Session(id, State.OPEN, "https://stripe.invalid/" + id, expires, null)
+                        : new Session(id, State.EXPIRED, null, expires, null);
+            }
+            var standing = intent.standing(now);
+            return new Session(
+                    id,
+                    intent.state(now),
+                    null,
+                    expires,
+                    new StripeCheckout.Completion(
+                            intent.id(),
+                            wanted.amount(),
+                            wanted.currency(),
+                            wanted.page().saveMethod(),
+                            standing.error(),
+                            standing.declineCode()));
+        }
+    }
+
+    /** Sets a customer's default payment method; null for none. */
+    public synchronized void setDefault(String customer, @Nullable Method method) {
+        defaults.put(customer, Optional.ofNullable(method));
+    }
+
+    public synchronized List<Intent> intents() {
+        return List.copyOf(intents.values());
+    }
+
+    /** Submits a session's page. Returns false if the session has ended, or if it declines the card and stays open. */
+    public synchronized boolean submit(String session, Method method, Instant now) {
+        var visit = sessions.get(session);
+        // On the page, the customer can authenticate.
+        var code = "authentication_required".equals(method.declineCode()) ? null : method.declineCode();
+        if (visit == null || visit.at(now).state() != State.OPEN || (code != null && !method.isDebit())) {
+            return false;
+        }
+        var amount = visit.wanted.amount();
+        visit.method = method;
+        visit.intent = new Intent(
+                session.replace("cs_", amount == null ? "seti_" : "pi_"),
+                visit.customer(),
+                visit.wanted.link(),
+                Objects.requireNonNullElse(amount, BigDecimal.ZERO),
+                visit.wanted.currency(),
+                amount == null ? null : code,
+                amount == null ? now : decided(method, now),
+                new HashMap<>());
+        if (amount != null) {
+            intents.put(visit.intent.id(), visit.intent);
+        }
+        return true;
+    }
+
+    private static Instant decided(Method method, Instant now) {
+        return method.isDebit() ? now.plus(DEBIT) : now;
+    }
+
+    synchronized PaymentIntent charge(String id, NewPaymentIntent wanted, Instant now) {
+        var intent = intents.computeIfAbsent(id, _ -> {
+            var method = wanted.paymentMethod() != null
+                    ? CARD
+                    : defaults.getOrDefault(wanted.customer(), Optional.of(CARD))
+                            .orElseThrow(() -> new KontorException(
+                                    Code.NO_STRIPE_CUSTOMER,
+                                    "the customer '" + wanted.customer()
+                                            + "' has no default payment method at Stripe"));
+            var purpose =
+                    CallAttempt.CURRENT.isBound() ? CallAttempt.CURRENT.get().purpose() : null;
+            return new Intent(
+                    id,
+                    wanted.customer(),
+                    purpose == null ? null : purpose.substring(purpose.indexOf(':') + 1),
+                    wanted.amount(),
+                    wanted.currency(),
+                    method.declineCode(),
+                    decided(method, now),
+                    new HashMap<>());
+        });
+        var standing = intent.standing(now);
+        return new PaymentIntent(
+                id, standing.status(), wanted.amount(), wanted.customer(), standing.error(), standing.declineCode());
+    }
+
+    synchronized Standing standing(String id, Instant now) {
+        return intents.get(id) instanceof Intent intent ? intent.standing(now) : new Standing(id, "succeeded", null);
+    }
+
+    synchronized StripeApi.Refund refund(String id, StripeApi.NewRefund wanted) {
+        if (intents.get(wanted.paymentIntent()) instanceof Intent intent) {
+            intent.refunds().put(id, wanted.amount());
+        }
+        return new StripeApi.Refund(id, "succeeded", wanted.amount(), wanted.paymentIntent());
+    }
+
+    static String customer(String name) {
+        return CUSTOMER + name;
+    }
+
+    synchronized Session create(String id, NewSession wanted, Instant now) {
+        if (wanted.amount() != null
+                && wanted.amount().compareTo(new BigDecimal("0.50")) < 0
+                && Set.of("eur", "usd", "chf").contains(wanted.currency())) {
+            throw new KontorException(
+                    Code.STRIPE_REFUSED, "Stripe refuses createCheckout (amount_too_small): the least amount is 0.50");
+        }
+        var visit = sessions.computeIfAbsent(id, _ -> new Visit(id, wanted, now));
+        var ofLink = byLink.computeIfAbsent(wanted.link(), _ -> new ArrayList<>());
+        if (!ofLink.contains(visit)) {
+            ofLink.add(visit);
+        }
+        return visit.at(now);
+    }
+
+    /** Returns the sessions of a link that have not expired. */
+    public synchronized List<Session> sessions(String link, Instant now) {
+        return byLink.getOrDefault(link, List.of()).stream()
+                .map(visit -> visit.at(now))
+                .filter(session -> session.state() != State.EXPIRED)
+                .toList();
+    }
+
+    synchronized Session expire(String id, Instant now) {
+        var visit = sessions.get(id);
+        if (visit == null) {
+            return new Session(id, State.EXPIRED, null, now, null);
+        }
+        visit.expires = now;
+        return visit.at(now);
+    }
+
+    synchronized boolean keepMethod(String session) {
+        if (sessions.get(session) instanceof Visit visit) {
+            setDefault(visit.customer(), visit.method);
+        }
+        return true;
+    }
+}
