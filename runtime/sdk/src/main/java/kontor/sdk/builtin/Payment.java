@@ -1,6 +1,7 @@
 package kontor.sdk.builtin;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Currency;
 import kontor.sdk.Indexed;
 import kontor.sdk.Noun;
@@ -95,6 +96,66 @@ public record Payment(
         public Refund.Process refund() {
             return new Refund.Process(null, payment, amount, currency);
         }
+    }
+
+    /**
+     * Stripe has collected money through a checkout link that this store does not know, as after a restore. There is no {@link Payment} until
+     * the link is requested again, which adopts the money.
+     *
+     * @param link the id of the order or invoice for which it was meant
+     * @param intent Stripe's id of the payment
+     * @param amount the amount
+     * @param currency the currency
+     */
+    @Verb("unmatched")
+    public record Unmatched(@Subject String link, String intent, BigDecimal amount, Currency currency) {}
+
+    /**
+     * A customer has disputed a payment with their bank. It is sent once for each dispute, and changes neither the payment nor its invoice.
+     *
+     * @param dispute Stripe's id of the dispute
+     * @param payment the id of the {@link Payment}; null if there is none, as for a call of {@code api.stripe}
+     * @param intent Stripe's id of the payment; null for a charge that was made without an intent
+     * @param amount the disputed amount, which may differ from the payment's
+     * @param currency the currency
+     * @param reason Stripe's word, such as {@code fraudulent} or {@code product_not_received}
+     * @param deadline the time by which Stripe needs evidence; null if the bank accepts none
+     */
+    @Verb("disputed")
+    public record Disputed(
+            @Subject String dispute,
+            @Nullable String payment,
+            @Nullable String intent,
+            BigDecimal amount,
+            Currency currency,
+            String reason,
+            @Nullable Instant deadline) {}
+
+    /**
+     * A dispute has been decided. It is sent once, after {@link Disputed}, which describes the other components.
+     *
+     * @param outcome whether the business keeps the money
+     */
+    @Verb("disputeClosed")
+    public record DisputeClosed(
+            @Subject String dispute,
+            @Nullable String payment,
+            @Nullable String intent,
+            BigDecimal amount,
+            Currency currency,
+            String reason,
+            @Nullable Instant deadline,
+            DisputeOutcome outcome) {
+        /** Returns whether the money has gone back to the customer. */
+        public boolean isLost() {
+            return outcome == DisputeOutcome.LOST;
+        }
+    }
+
+    /** The end of a dispute, for the business. */
+    public enum DisputeOutcome {
+        WON,
+        LOST
     }
 
     /**
