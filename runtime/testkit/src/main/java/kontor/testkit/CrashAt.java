@@ -2,13 +2,18 @@ package kontor.testkit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the points at which a node may die, and crashes it at one of them. */
 final class CrashAt implements Chance {
     private static final int NEVER = -1;
+    private static final int POINTS_PER_CRASH = 200;
+
     private final int wanted;
+    private @Nullable SplittableRandom random;
     private final List<Point> points = new ArrayList<>();
 
     private CrashAt(int wanted) {
@@ -23,8 +28,17 @@ final class CrashAt implements Chance {
         return new CrashAt(index);
     }
 
+    static CrashAt random(long seed) {
+        var chance = never();
+        chance.random = new SplittableRandom(seed);
+        return chance;
+    }
+
     @Override
     public Fate fate(Point point) {
+        if (random != null) {
+            return random.nextInt(POINTS_PER_CRASH) == 0 ? Fate.NODE_DIES : Fate.GOES_ON;
+        }
         points.add(point);
         return points.size() - 1 == wanted ? Fate.NODE_DIES : Fate.GOES_ON;
     }

@@ -59,6 +59,7 @@ public final class Rehearsal {
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
+    private @Nullable Long crashSeed;
     private @Nullable Playthrough played;
 
     private Rehearsal(BusinessCode code) {
@@ -214,6 +215,13 @@ public final class Rehearsal {
         return this;
     }
 
+    /** Crashes the node at about one in 200 points, which the seed chooses. It suits a story that is too long to repeat for each step. */
+    public Rehearsal withRandomCrashes(long seed) {
+        crashSeed = seed;
+        played = null;
+        return this;
+    }
+
     // --- the outside world
 
     /**
@@ -283,7 +291,7 @@ public final class Rehearsal {
 
     private Rehearsed end() {
         if (played == null) {
-            played = playAll(CrashAt.never());
+            played = playAll(crashSeed == null || crashing ? CrashAt.never() : CrashAt.random(crashSeed));
         }
         return new Rehearsed(played);
     }
