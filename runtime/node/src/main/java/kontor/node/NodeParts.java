@@ -58,7 +58,7 @@ record NodeParts(
         var keys = JournalKeyRing.keysOfNode(config, store);
         new Timelines(store, keys::ring, config.data(), PekkoNode.CLOCK, LOG::warn).start();
         ownership.claimStorage();
-        var vendors = Vendors.open(config);
+        var vendors = Vendors.open(config, links);
         opened.push(vendors::close);
         var calls = StagingCalls.of(config, ownership.identity());
         var deployments = new Deployments(

@@ -41,25 +41,29 @@ final class Vendors implements AutoCloseable {
 
     /** Opens a node's connectors. Refused with KON-1001 if their settings are invalid. */
     static Vendors open(NodeConfig config) {
+        return open(config, new NodeLinks(config));
+    }
+
+    static Vendors open(NodeConfig config, NodeLinks links) {
         var settings = config.connectors();
         if (config.production()) {
             return new Vendors(
                     List.of(
-                            new StripeConnector(settings.stripe()),
+                            new StripeConnector(settings.stripe(), links::address),
                             new ShippoConnector(settings.shippo()),
                             new FetchConnector(rewriting(settings.fetch(), null))),
                     null);
         }
         var sandbox = Sandbox.start(Clock.systemUTC());
         try {
-            return new Vendors(connectors(settings, sandbox), sandbox);
+            return new Vendors(connectors(settings, sandbox, links), sandbox);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
         }
     }
 
-    private static List<Connector> connectors(ConnectorSettings settings, Sandbox sandbox) {
+    private static List<Connector> connectors(ConnectorSettings settings, Sandbox sandbox, NodeLinks links) {
         var stripe = settings.stripe() != null
                 ? settings.stripe()
                 : new StripeSettings("sandbox", sandbox.stripe(), TIMEOUT);
@@ -68,7 +72,7 @@ final class Vendors implements AutoCloseable {
                 : new ShippoSettings("sandbox", sandbox.shippo(), TIMEOUT);
         logSandbox(settings, sandbox);
         return List.of(
-                new StripeConnector(stripe),
+                new StripeConnector(stripe, links::address),
                 new ShippoConnector(shippo),
                 new FetchConnector(rewriting(settings.fetch(), sandbox)));
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.StripeCheckout;
 import org.jspecify.annotations.Nullable;
 
 /** The metadata that says which step has created an object, and the search for it. */
@@ -17,11 +18,13 @@ final class Marks {
     /** The size of a listing's page. */
     static final long PAGE = 100;
 
-    private static final String STEP = "kontor_step";
+    static final String STEP = "kontor_step";
+    static final String SAVES = "kontor_saves";
+    private static final String PAYMENT = "payment:";
     private static final String PURPOSE = "kontor_for";
     private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
     // An older object with the same purpose rather belongs to an earlier installation than to a restored one.
-    private static final Duration PURPOSE_LIFE = Duration.ofDays(30);
+    static final Duration PURPOSE_LIFE = Duration.ofDays(30);
 
     private final CallAttempt attempt;
 
@@ -38,9 +41,34 @@ final class Marks {
         return metadata;
     }
 
+    /** Returns the metadata of a charge for a link, which has the id of its payment. */
+    Map<String, String> metadataWithLink() {
+        var metadata = metadata();
+        if (attempt.purpose() instanceof String purpose && purpose.startsWith(PAYMENT)) {
+            metadata.put(StripeCheckout.LINK, purpose.substring(PAYMENT.length()));
+        }
+        return metadata;
+    }
+
+    /** Returns the metadata of a session and of its intent. */
+    static Map<String, String> ofSession(StripeCheckout.NewSession session, String step) {
+        var metadata = new LinkedHashMap<String, String>();
+        metadata.put(StripeCheckout.LINK, session.link());
+        metadata.put(STEP, step);
+        if (session.amount() != null) {
+            metadata.put(PURPOSE, PAYMENT + session.link());
+            metadata.put(SAVES, String.valueOf(session.page().saveMethod()));
+        }
+        return metadata;
+    }
+
+    static boolean has(@Nullable Map<String, String> metadata, String key, String value) {
+        return metadata != null && value.equals(metadata.get(key));
+    }
+
     /** Whether the step has created an object with this metadata. */
     boolean isOfStep(@Nullable Map<String, String> metadata) {
-        return metadata != null && attempt.doubt().step().equals(metadata.get(STEP));
+        return has(metadata, STEP, attempt.doubt().step());
     }
 
     /** Whether a step of any run has lately created this object for the same purpose. */

@@ -4,8 +4,8 @@ import com.stripe.StripeClient;
 import com.stripe.exception.CardException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.Customer;
-import com.stripe.model.StripeError;
 import com.stripe.param.PaymentIntentCreateParams;
+import com.stripe.param.PaymentIntentCreateParams.AutomaticPaymentMethods;
 import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
@@ -52,16 +52,8 @@ final class Payments {
         var named = customers.named(request.customer());
         try {
             var created = IdempotentCreate.create(attempt, () -> tried(attempt, named, charge), () -> {
-                var payer = Customers.payer(request.customer(), named);
-                var params = PaymentIntentCreateParams.builder()
+                var params = params(request, named, new Marks(attempt))
                         .setAmount(amount)
-                        .setCurrency(request.currency())
-                        .setCustomer(payer.id())
-                        .setPaymentMethod(payer.paymentMethod())
-                        .setDescription(request.description())
-                        .setConfirm(true)
-                        .setOffSession(true)
-                        .putAllMetadata(new Marks(attempt).metadata())
                         .build();
                 return key -> stripe.v1().paymentIntents().create(params, key);
             });
@@ -70,9 +62,47 @@ final class Payments {
                     status(created),
                     Money.major(created.getAmount(), created.getCurrency()),
                     request.customer(),
-                    reason(created.getLastPaymentError()));
+                    errors.reason(created.getLastPaymentError()),
+                    StripeErrors.declineCode(created.getLastPaymentError()));
         } catch (CardException e) {
             return declined(request, e);
+        }
+    }
+
+    // Without a payment method and presence the form must never change, since waiting runs repeat it under their keys.
+    private PaymentIntentCreateParams.Builder params(NewPaymentIntent request, List<Customer> named, Marks marks)
+            throws StripeException {
+        var payer = request.paymentMethod() == null
+                ? Customers.payer(request.customer(), named)
+                : customers.payer(request.customer(), named, request.paymentMethod());
+        var params = PaymentIntentCreateParams.builder()
+                .setCurrency(request.currency())
+                .setCustomer(payer.id())
+                .setPaymentMethod(payer.paymentMethod())
+                .setDescription(request.description())
+                .setConfirm(true)
+                .putAllMetadata(request.present() == null ? marks.metadata() : marks.metadataWithLink());
+        if (!Boolean.TRUE.equals(request.present()) || !mayBeCard(payer.paymentMethod())) {
+            return params.setOffSession(true);
+        }
+        // There is no page on which to authenticate, or to which a redirect could return.
+        return params.setErrorOnRequiresAction(true)
+                .setAutomaticPaymentMethods(AutomaticPaymentMethods.builder()
+                        .setEnabled(true)
+                        .setAllowRedirects(AutomaticPaymentMethods.AllowRedirects.NEVER)
+                        .build());
+    }
+
+    // Debits and wallets are charged under their saved mandate. On-session they may want a new one, or a redirect.
+    private boolean mayBeCard(String method) throws StripeException {
+        try {
+            var type = stripe.v1().paymentMethods().retrieve(method).getType();
+            return type == null || type.equals("card");
+        } catch (StripeException e) {
+            if (StripeErrors.isUnreadable(e)) {
+                return true;
+            }
+            throw e;
         }
     }
 
@@ -113,10 +143,6 @@ final class Payments {
         return created.getStatus().equals("requires_payment_method") ? DECLINED : created.getStatus();
     }
 
-    private @Nullable String reason(@Nullable StripeError error) {
-        return error == null ? null : errors.mask(error.getMessage());
-    }
-
     private PaymentIntent declined(NewPaymentIntent request, CardException e) {
         var error = e.getStripeError();
         var intent = error == null ? null : error.getPaymentIntent();
@@ -126,7 +152,8 @@ final class Payments {
                 DECLINED,
                 request.amount(),
                 request.customer(),
-                errors.mask(error == null ? e.getMessage() : error.getMessage()));
+                errors.mask(error == null ? e.getMessage() : error.getMessage()),
+                StripeErrors.declineCode(error));
     }
 
     Refund refund(NewRefund request, CallAttempt attempt) throws StripeException, IOException {
@@ -166,7 +193,8 @@ final class Payments {
 
     Standing payment(String id) throws StripeException {
         var intent = stripe.v1().paymentIntents().retrieve(id);
-        return new Standing(intent.getId(), status(intent), reason(intent.getLastPaymentError()));
+        var error = intent.getLastPaymentError();
+        return new Standing(intent.getId(), status(intent), errors.reason(error), StripeErrors.declineCode(error));
     }
 
     Standing refund(String id) throws StripeException {

@@ -12,6 +12,7 @@ import kontor.connectors.Spending;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
@@ -30,15 +31,37 @@ public final class StripeConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "stripe";
 
-    private static final Set<String> READS = Set.of("paymentStatus", "refundStatus", "accountStatus");
+    private static final Set<String> READS =
+            Set.of("paymentStatus", "refundStatus", "accountStatus", StripeCheckout.ADDRESS, StripeCheckout.LIST);
     private static final Set<String> CREATES =
             Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
+    private final Supplier<String> address;
 
-    private record Account(Payments payments, ConnectedAccounts accounts, StripeErrors errors) {}
+    private record Account(
+            Payments payments,
+            ConnectedAccounts accounts,
+            Customers customers,
+            Checkouts checkouts,
+            SavedMethods methods,
+            StripeErrors errors) {}
 
-    /** Creates the connector. With null settings, every call is refused (KON-4210). */
+    /** Creates a connector that has no address for checkout links. */
     public StripeConnector(@Nullable StripeSettings settings) {
+        this(settings, () -> {
+            throw new KontorException(
+                    Code.NO_PLACE_FOR_FILES,
+                    "a checkout link needs the node's address; give it to the StripeConnector");
+        });
+    }
+
+    /**
+     * Creates the connector. With null settings, every call is refused (KON-4210).
+     *
+     * @param address the node's public URL, without a trailing slash
+     */
+    public StripeConnector(@Nullable StripeSettings settings, Supplier<String> address) {
+        this.address = address;
         account = settings == null ? null : OnFirstUse.of(() -> account(settings));
     }
 
@@ -51,7 +74,13 @@ public final class StripeConnector implements Connector {
                 .setHttpClient(new StripeHttp(settings.timeout()))
                 .build();
         var errors = new StripeErrors(settings.key());
-        return new Account(new Payments(stripe, errors), new ConnectedAccounts(stripe), errors);
+        return new Account(
+                new Payments(stripe, errors),
+                new ConnectedAccounts(stripe),
+                new Customers(stripe),
+                new Checkouts(stripe, errors),
+                new SavedMethods(stripe),
+                errors);
     }
 
     @Override
@@ -67,6 +96,7 @@ public final class StripeConnector implements Connector {
     /**
      * {@code createPaymentIntent}, {@code refund}, {@code createConnectedAccount}, {@code createAccountLink}, {@code transfer}:
      * the records of {@link kontor.sdk.api.StripeApi}. {@code paymentStatus}, {@code refundStatus}, {@code accountStatus}: an id.
+     * Checkout links use the operations of {@link StripeCheckout}.
      * Refused with KON-4210 (not configured), KON-4211 (the key is not accepted), KON-4213 (the amount), KON-4214 (the customer),
      * KON-4220 (Stripe refuses), KON-4221 (another request under this key), KON-4002 (another operation). A declined card is an
      * answer, not a refusal.
@@ -74,7 +104,7 @@ public final class StripeConnector implements Connector {
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
         if (!CREATES.contains(operation)) {
-            return ask(operation, called -> answer(called, operation, request));
+            return ask(operation, called -> answer(called, operation, request, idempotencyKey));
         }
         return Spending.once(
                 "Stripe",
@@ -107,7 +137,8 @@ public final class StripeConnector implements Connector {
         };
     }
 
-    private static Object answer(Account called, String operation, JsonNode request) throws StripeException {
+    private Object answer(Account called, String operation, JsonNode request, String key)
+            throws StripeException, IOException {
         var payments = called.payments();
         var accounts = called.accounts();
         return switch (operation) {
@@ -115,6 +146,13 @@ public final class StripeConnector implements Connector {
             case "refundStatus" -> payments.refund(request.asText());
             case "createAccountLink" -> accounts.link(given(request, NewAccountLink.class));
             case "accountStatus" -> accounts.status(request.asText());
+            case StripeCheckout.ADDRESS -> address.get();
+            case StripeCheckout.CUSTOMER -> called.customers().ensure(request.asText());
+            case StripeCheckout.CREATE ->
+                called.checkouts().create(given(request, StripeCheckout.NewSession.class), key);
+            case StripeCheckout.LIST -> called.checkouts().list(given(request, StripeCheckout.Query.class));
+            case StripeCheckout.EXPIRE -> called.checkouts().expire(request.asText());
+            case StripeCheckout.KEEP_METHOD -> called.methods().keep(request.asText());
             default ->
                 throw Connector.unknownOperation(
                         NAME,

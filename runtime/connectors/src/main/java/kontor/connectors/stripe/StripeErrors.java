@@ -4,6 +4,8 @@ import com.stripe.exception.ApiConnectionException;
 import com.stripe.exception.CardException;
 import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
+import com.stripe.model.StripeError;
+import com.stripe.net.StripeResponse;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * same idempotency key, under which Stripe replays its earlier response.
  */
 final class StripeErrors {
+    /** The code for an object that does not exist. */
+    static final String MISSING = "resource_missing";
+
+    // What Stripe says in place of authentication_required to a request with error_on_requires_action.
+    private static final Set<String> NOT_AUTHENTICATED =
+            Set.of("authentication_not_handled", "requires_action_not_handled");
     private static final Set<Integer> TRANSIENT = Set.of(408, 409, 424, 425, 429);
     private static final int FAILED = 500;
 
@@ -59,7 +67,10 @@ final class StripeErrors {
 
     /** Whether Stripe says that this is its saved answer to an earlier request. */
     static boolean isReplayed(StripeException e) {
-        var response = e.getStripeError() == null ? null : e.getStripeError().getLastResponse();
+        return e.getStripeError() != null && isReplayed(e.getStripeError().getLastResponse());
+    }
+
+    static boolean isReplayed(@Nullable StripeResponse response) {
         return response != null
                 && response.headers()
                         .firstValue("Idempotent-Replayed")
@@ -70,6 +81,38 @@ final class StripeErrors {
     /** Whether this is the failure that Stripe saves for a key; the higher statuses come from its gateways. */
     static boolean isSavedFailure(StripeException e) {
         return Objects.equals(e.getStatusCode(), FAILED);
+    }
+
+    /** Returns the answer to a request, or null if Stripe does not know the object that it names. */
+    static <T> @Nullable T unlessMissing(IdempotentCreate.Finder<T> request) throws StripeException {
+        try {
+            return request.find();
+        } catch (StripeException e) {
+            // A proxy's 404 has no error of Stripe in it.
+            if (MISSING.equals(e.getCode()) || (Objects.equals(e.getStatusCode(), 404) && e.getStripeError() != null)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether an object does not exist, or a restricted key may not read it. */
+    static boolean isUnreadable(StripeException e) {
+        return Objects.equals(e.getStatusCode(), 403) || Objects.equals(e.getStatusCode(), 404);
+    }
+
+    /** Returns the bank's code for a decline, or else Stripe's. */
+    static @Nullable String declineCode(@Nullable StripeError error) {
+        if (error == null) {
+            return null;
+        }
+        var code = error.getDeclineCode() == null ? error.getCode() : error.getDeclineCode();
+        return code != null && NOT_AUTHENTICATED.contains(code) ? "authentication_required" : code;
+    }
+
+    @Nullable
+    String reason(@Nullable StripeError error) {
+        return error == null ? null : mask(error.getMessage());
     }
 
     /** Returns the refusal to throw, or throws an {@link IOException} if the failure may be transient. */
