@@ -63,6 +63,8 @@ final class Charging {
         if (payment.status() == Status.SUCCEEDED && invoice.status() == Invoice.Status.OPEN) {
             if (known.filter(Charging::settled).isPresent() && Run.current().mayFind()) {
                 requireKept(payment, db.find($.Invoice, id).orElse(invoice));
+            } else if (VoidInvoices.isVoid(id)) {
+                throw voidedMeanwhile(id);
             }
             markPaid(id);
         }
@@ -74,12 +76,18 @@ final class Charging {
         if (invoice.status() != Invoice.Status.OPEN) {
             throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
         }
+        VoidInvoices.requireRepaid(invoice);
         var payment = due(known, wanted(invoice));
         if (payment.link() != null) {
             return besideLink(wanted(invoice), description(invoice));
         }
         // See Crediting for the order of these steps.
         var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
+        // The charge of a replacement may not have seen this payment. An earlier release went on without the second read.
+        if (current.status() == Invoice.Status.VOID && VoidInvoices.isVoid(id)) {
+            db.update($.Payment, id, $.Payment.status.to(Status.DECLINED), $.Payment.error.to("the invoice is void"));
+            throw refuse("the invoice " + id + " is void, and is not charged");
+        }
         if (current.amountAfterCredits().compareTo(invoice.amountAfterCredits()) < 0) {
             payment = db.update($.Payment, id, $.Payment.amount.to(current.amountAfterCredits()));
         }
@@ -105,11 +113,14 @@ final class Charging {
             db.update($.Invoice, invoice, $.Invoice.status.to(Invoice.Status.PAID));
         } catch (KontorException e) {
             if (Code.INVOICE_PROTECTED.is(e.code())) {
-                throw refuse("the invoice " + invoice
-                        + " was voided while it was being charged, and its payment has succeeded; refund it");
+                throw voidedMeanwhile(invoice);
             }
             throw e;
         }
+    }
+
+    private static RuntimeException voidedMeanwhile(String invoice) {
+        return refuse("the invoice " + invoice + " was voided while it was being charged, and its payment has succeeded; refund it");
     }
 
     // The id may have been that of an order, or of an invoice that was deleted or edited.
@@ -358,7 +369,11 @@ final class Charging {
         if (noted.link() != null) {
             return report(outcome);
         }
-        announce(noted);
+        if (noted.status() == Status.SUCCEEDED && noted.intent() != null && noted.invoice() instanceof String invoice && VoidInvoices.isVoid(invoice)) {
+            send($.Payment.unexpected, new Payment.Unexpected(noted.id(), invoice, noted.account(), noted.amount(), noted.currency()));
+        } else {
+            announce(noted);
+        }
         return noted;
     }
 

@@ -60,14 +60,14 @@ final class Crediting {
     }
 
     // A checkout link stops asking for the earlier amount, or finds that it has been paid.
-    private static Payment current(Payment payment) {
+    static Payment current(Payment payment) {
         return payment.link() == null || payment.status() == Payment.Status.SUCCEEDED
                 ? payment
                 : send($.CheckoutLink.advance, Advance.of(payment.id(), Reason.LOOK))
                         .payment();
     }
 
-    private static boolean mayBeTaken(Payment payment) {
+    static boolean mayBeTaken(Payment payment) {
         return Charging.settled(payment) || Charging.isInFlight(payment);
     }
 }

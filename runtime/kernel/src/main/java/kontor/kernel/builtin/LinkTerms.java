@@ -92,6 +92,9 @@ record LinkTerms(
                         Charging.requireKept(known, invoice);
                     }
                 });
+        if (invoice.status() == Invoice.Status.OPEN) {
+            VoidInvoices.requireRepaid(invoice);
+        }
         return new LinkTerms(
                 request,
                 invoice.account(),

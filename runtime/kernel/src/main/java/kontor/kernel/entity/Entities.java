@@ -307,6 +307,9 @@ public final class Entities {
 
     private static Decision change(NounModel noun, EntityState state, ObjectNode wanted, Asked asked) {
         var change = difference(noun, state.state(), wanted);
+        if (IssuedInvoices.concern(noun)) {
+            IssuedInvoices.notePayment(current(state), change);
+        }
         if (change.isEmpty()) {
             return new Decision.Unchanged(current(state), state.version());
         }

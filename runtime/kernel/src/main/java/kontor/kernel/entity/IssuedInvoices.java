@@ -1,5 +1,6 @@
 package kontor.kernel.entity;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.Set;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class IssuedInvoices {
     private static final String BILLING_RULES = "BuiltIn.Billing.";
     private static final String CREDIT_RULE = BILLING_RULES + "credit";
-    private static final String CORRECT = "; void it and create another, or send Invoice.credit";
+    private static final String PAID_BEFORE_VOID = "paidBeforeVoid";
     private static final Set<String> MONEY =
             Set.of("amount", "currency", "items", "prices", "net", "tax", "taxes", "rounding");
 
@@ -21,6 +22,14 @@ final class IssuedInvoices {
 
     static boolean concern(NounModel noun) {
         return noun.noun().type() == Invoice.class;
+    }
+
+    /** Makes the change that voids a paid invoice say so, for good. Nothing else shows money that was paid outside Stripe. */
+    static void notePayment(JsonNode old, ObjectNode change) {
+        change.remove(PAID_BEFORE_VOID);
+        if (isVoid(change) && old.path("status").asText().equals("paid") && old.hasNonNull("period")) {
+            change.put(PAID_BEFORE_VOID, true);
+        }
     }
 
     /** Returns why an event must not happen to an invoice; null if it may. */
@@ -51,6 +60,7 @@ final class IssuedInvoices {
     private static @Nullable String ofChange(JsonNode old, EntityEvent event, JsonNode invoice) {
         var fields = new TreeSet<String>();
         event.change().fieldNames().forEachRemaining(fields::add);
+        fields.remove(PAID_BEFORE_VOID);
         if (fields.remove("status") && ofStatus(old, invoice) instanceof String objection) {
             return objection;
         }
@@ -61,13 +71,22 @@ final class IssuedInvoices {
             return null;
         }
         if (old.hasNonNull("reference") || isCorrection(old) || isCorrection(invoice)) {
-            return "has been issued, so only its status can change, and not " + String.join(", ", fields) + CORRECT;
+            return "has been issued, so only its status can change, and not " + String.join(", ", fields) + remedy(old);
         }
         if (!old.path("status").asText().equals("open") && fields.stream().anyMatch(MONEY::contains)) {
             return "is " + old.path("status").asText()
-                    + ", so its amounts cannot change; send Invoice.credit, or create another";
+                    + ", so its amounts cannot change" + remedy(old);
         }
         return mismatch(old) == null || invoice.hasNonNull("reference") ? mismatch(invoice) : null;
+    }
+
+    private static String remedy(JsonNode invoice) {
+        if (isVoid(invoice) || invoice.hasNonNull("corrects")) {
+            return "; create another invoice";
+        }
+        return invoice.path("status").asText().equals("open") && !isCorrection(invoice)
+                ? "; void it and create another, or send Invoice.credit"
+                : "; send Invoice.credit, and refund the credit note if it stays open. Once all is credited, you can create another invoice";
     }
 
     private static @Nullable String ofStatus(JsonNode old, JsonNode invoice) {

@@ -43,6 +43,12 @@ final class AddedComponents {
         String link();
     }
 
+    private interface Voided {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Boolean paidBeforeVoid();
+    }
+
     private interface Charge {
         @JsonInclude(Include.NON_NULL)
         @Nullable
@@ -141,6 +147,7 @@ final class AddedComponents {
                 .addMixIn(ShippoApi.NewReturn.class, Return.class)
                 .addMixIn(Email.Mail.class, Attachments.class)
                 .addMixIn(Delivery.class, Attachments.class)
+                .addMixIn(Invoice.class, Voided.class)
                 .addMixIn(Invoice.Create.class, NewInvoice.class)
                 .addMixIn(Payment.Process.class, InCurrency.class)
                 .addMixIn(Refund.Process.class, InCurrency.class);

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param corrects for a credit note, the id of its invoice
  * @param correctsReference for a credit note, the reference of its invoice, if that has one
  * @param roundTo the multiple that its amount was rounded to, as those of its credit notes will be; null if that is not known
+ * @param paidBeforeVoid true if it has a period, and was paid when it was voided; otherwise null. The node sets it
  */
 @Noun
 public record Invoice(
@@ -57,7 +58,18 @@ public record Invoice(
         @Nullable BigDecimal credited,
         @Indexed @Nullable String corrects,
         @Nullable String correctsReference,
-        @Nullable BigDecimal roundTo) {
+        @Nullable BigDecimal roundTo,
+        @Nullable Boolean paidBeforeVoid) {
+
+    /** Creates an invoice that was not voided after its payment. */
+    public Invoice(String id, String account, BigDecimal amount, List<Item> items, Status status, @Nullable String period,
+            @Nullable Currency currency, @Nullable Prices prices, @Nullable BigDecimal net, @Nullable BigDecimal tax,
+            @Nullable List<Tax> taxes, @Nullable BigDecimal rounding, @Nullable String series, @Nullable Long number,
+            @Nullable String reference, @Nullable Details details, @Nullable BigDecimal credited, @Nullable String corrects,
+            @Nullable String correctsReference, @Nullable BigDecimal roundTo) {
+        this(id, account, amount, items, status, period, currency, prices, net, tax, taxes, rounding, series, number,
+                reference, details, credited, corrects, correctsReference, roundTo, null);
+    }
 
     /** Creates an invoice without details or credit notes. */
     public Invoice(
