@@ -24,6 +24,7 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.EntityVersions;
 import kontor.ingress.routes.IdGenerator;
 import kontor.ingress.routes.Submitter;
+import kontor.ingress.routes.entities.CheckoutRoutes;
 import kontor.ingress.routes.entities.DbRoutes;
 import kontor.ingress.routes.entities.DecisionRoutes;
 import kontor.ingress.routes.entities.FileRoutes;
@@ -310,6 +311,7 @@ public final class Ingress implements AutoCloseable {
         if (signatures != null) {
             routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
         }
+        routes.addAll(new CheckoutRoutes(context, anonymous).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());
         routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(

@@ -12,7 +12,7 @@ import kontor.sdk.Rate;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Applies {@code http.limits.anonymous-per-minute} to each address that calls a public path or a task's link. */
+/** Applies {@code http.limits.anonymous-per-minute} to each address that calls a public path, a task's link or a checkout link. */
 public final class AnonymousLimit {
     private static final int NETWORK_BYTES = 8;
 

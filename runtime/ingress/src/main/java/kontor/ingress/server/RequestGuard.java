@@ -78,8 +78,8 @@ public final class RequestGuard {
         var area = call.path().getFirst();
         var isFileLink =
                 area.equals("files") && route != null && !route.access().needsCredential();
-        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA) || isFileLink) {
-            // The route checks the signature, so its caller may also come through a tunnel to an open node.
+        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA) || area.equals("pay") || isFileLink) {
+            // The route checks a signature or token, so its caller may also come through a tunnel to an open node.
             rateLimiter.count(call::remote);
             return;
         }

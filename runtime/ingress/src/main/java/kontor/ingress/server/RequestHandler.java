@@ -22,6 +22,7 @@ import java.util.List;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Preconditions;
 import kontor.ingress.http.Problems;
+import kontor.ingress.http.PublicPage;
 import kontor.ingress.http.Reconnection;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.Route;
@@ -29,6 +30,7 @@ import kontor.ingress.http.Router;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.metrics.PrometheusMetrics;
 import kontor.kernel.message.TraceContext;
+import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Causes;
 import kontor.sdk.spi.Code;
@@ -270,7 +272,8 @@ public final class RequestHandler implements Filter {
     // --- writing
 
     private void write(RoutedReply routed, ServerRequest request, RoutingResponse response, Body body) {
-        var reply = routed.reply.uncachedByDefault();
+        var isForBuyer = request.prologue().uriPath().rawPath().startsWith(StripeCheckout.PATH);
+        var reply = (isForBuyer ? PublicPage.insteadOfProblem(routed.reply) : routed.reply).uncachedByDefault();
         var headOnly = request.prologue().method().text().equals("HEAD");
         var isHttp1 = request.prologue().protocolVersion().startsWith("1");
         var closes = isHttp1

@@ -1,6 +1,8 @@
 package kontor.ingress.routes.entities;
 
-import io.helidon.http.HeaderNames;
+import static kontor.ingress.http.PublicPage.escape;
+import static kontor.ingress.http.PublicPage.page;
+
 import java.math.BigDecimal;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -15,37 +17,12 @@ import kontor.kernel.model.FileForm;
 import kontor.sdk.builtin.Task;
 import org.jspecify.annotations.Nullable;
 
-/** The pages behind the link of a task. They have no script, and load nothing. */
+/** The pages behind the link of a task. */
 final class DecisionPage {
-    private static final String POLICY =
-            "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
     private static final DateTimeFormatter DUE = DateTimeFormatter.ofPattern("d MMMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
     private static final Pattern FILE_LINK =
             Pattern.compile("https?://\\S+(/files/" + FileForm.ID + "/signed/[0-9a-f-]+)");
-
-    private static final String HEAD = """
-            <!doctype html>
-            <html lang="en">
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width, initial-scale=1">
-            <meta name="robots" content="noindex">
-            <style>
-            :root { color-scheme: light dark; font: 1rem/1.5 system-ui, sans-serif }
-            main { max-width: 34rem; margin: 2.5rem auto; padding: 0 .75rem; overflow-wrap: anywhere }
-            h1 { font-size: 1.4rem; line-height: 1.3 }
-            dl { display: grid; grid-template-columns: fit-content(40%) 1fr; gap: .4rem 1rem; margin: 0 }
-            dt, small { opacity: .75 }
-            dd { margin: 0; white-space: pre-wrap }
-            label { display: block; margin-top: 1.25rem }
-            textarea, input { box-sizing: border-box; width: 100%; padding: .5rem; font: inherit }
-            .answers { display: flex; flex-wrap: wrap; gap: .75rem; margin: 1rem 0 }
-            button { flex: 1 1 8rem; min-height: 3rem; border: 0; border-radius: .4rem; font: inherit; font-weight: 600;
-                     color: #fff; background: #1f5fbf; cursor: pointer }
-            button::first-letter, dt::first-letter { text-transform: uppercase }
-            [role=alert] { font-weight: 600 }
-            </style>
-            """;
 
     private DecisionPage() {}
 
@@ -106,13 +83,6 @@ final class DecisionPage {
                 "<p>The time to answer is over. Please contact the sender of the mail.</p>");
     }
 
-    static Reply invalid() {
-        return page(
-                404,
-                "This link is not valid",
-                "<p>Please open the whole link, as it is in the mail. If that does not help, contact its sender.</p>");
-    }
-
     private static String about(Task task) {
         return "<p>" + escape(task.title()) + "</p>";
     }
@@ -139,21 +109,5 @@ final class DecisionPage {
     private static String text(String text) {
         var file = FILE_LINK.matcher(text);
         return file.matches() ? "<a href=\"../.." + file.group(1) + "\">Download</a>" : escape(text);
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
-    }
-
-    private static Reply page(int status, String heading, String content) {
-        var rest = "<title>%1$s</title><main><h1>%1$s</h1>%2$s</main></html>".formatted(escape(heading), content);
-        return Reply.text(status, "text/html; charset=utf-8", HEAD + rest)
-                .with(HeaderNames.create("Content-Security-Policy"), POLICY)
-                .with(HeaderNames.create("X-Content-Type-Options"), "nosniff")
-                .with(HeaderNames.create("Referrer-Policy"), "no-referrer")
-                .with(HeaderNames.CACHE_CONTROL, "no-store");
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Prefer;
+import kontor.ingress.http.PublicPage;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
@@ -72,7 +73,7 @@ public final class DecisionRoutes {
                         .verify(task.id(), task.assignee(), call.variable("signature"))
                         .orElse(null);
         if (task == null || signed == null) {
-            return DecisionPage.invalid();
+            return PublicPage.invalid();
         }
         if (task.state() == Task.State.EXPIRED || !context.clock().instant().isBefore(end(task, signed))) {
             return DecisionPage.expired(task);

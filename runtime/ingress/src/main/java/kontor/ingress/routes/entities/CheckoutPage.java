@@ -1,0 +1,77 @@
+package kontor.ingress.routes.entities;
+
+import static kontor.ingress.http.PublicPage.button;
+import static kontor.ingress.http.PublicPage.escape;
+
+import io.helidon.http.HeaderNames;
+import java.math.RoundingMode;
+import java.util.Currency;
+import java.util.Objects;
+import kontor.ingress.http.PublicPage;
+import kontor.ingress.http.Reply;
+import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.Payment;
+
+/** The pages behind a checkout link. */
+final class CheckoutPage {
+    private static final String CONTACT = " Please contact the sender of this link.";
+
+    private CheckoutPage() {}
+
+    static Reply redirect(String url) {
+        return PublicPage.page(303, "Checkout", button(url, "Continue")).with(HeaderNames.LOCATION, url);
+    }
+
+    /** Returns the page for a link's status; {@code href} leads from it to the link itself. */
+    static Reply status(CheckoutLink link, String href) {
+        var pays = link.amount() != null;
+        return switch (link.status()) {
+            case OPEN ->
+                page(
+                        200,
+                        link,
+                        pays ? "Waiting for your payment" : "Waiting for your payment method",
+                        button(href, pays ? "Pay now" : "Add a payment method"));
+            case PROCESSING ->
+                page(
+                        200,
+                        link,
+                        pays ? "Your payment is processing" : "Your payment method is being checked",
+                        "The bank has not confirmed it yet, which can take a few days. You can close this page.");
+            case PAID -> page(200, link, "Paid", "Thank you. The amount is paid in full.");
+            case SAVED -> page(200, link, "Payment method saved", "Thank you. It will be used for your next payments.");
+            case FAILED -> unpaid(link, pays ? "Your payment has failed" : "Your payment method was not accepted");
+            case EXPIRED -> unpaid(link, "This link has expired");
+            case CANCELLED -> unpaid(link, "This request has been cancelled");
+        };
+    }
+
+    // Whether the money goes back is up to the business, so the page promises nothing.
+    private static Reply unpaid(CheckoutLink link, String heading) {
+        var payment = link.progress().payment();
+        var money = switch (payment == null ? Payment.Status.DECLINED : payment.status()) {
+            case SUCCEEDED -> "Your payment has arrived all the same. Do not pay again.";
+            case DUE -> "A payment is still with your bank, and may go through. Do not pay again.";
+            case DECLINED -> "Nothing was charged through this link.";
+        };
+        return page(410, link, heading, money + CONTACT);
+    }
+
+    private static Reply page(int status, CheckoutLink link, String heading, String html) {
+        var back = link.page().returnUrl();
+        return PublicPage.page(
+                status,
+                heading,
+                "<p>" + escape(link.page().description()) + amount(link) + "</p><div>" + html + "</div>"
+                        + (back == null ? "" : "<p><a href=\"" + escape(back) + "\">Back to the website</a></p>"));
+    }
+
+    private static String amount(CheckoutLink link) {
+        if (link.amount() == null) {
+            return "";
+        }
+        var currency = Objects.requireNonNullElse(link.currency(), Currency.getInstance("EUR"));
+        var amount = link.amount().setScale(currency.getDefaultFractionDigits(), RoundingMode.HALF_UP);
+        return "<br><strong>" + amount.toPlainString() + " " + currency + "</strong>";
+    }
+}
