@@ -168,7 +168,8 @@ public final class KontorNode implements AutoCloseable {
                     parts.keys(),
                     signatures);
             parts.links().listening(ingress.port());
-            deployments.listen(deployed, parts.webhooks().before(ingress::serve));
+            parts.links().check(deployed);
+            deployments.listen(deployed, parts.webhooks().before(ingress::serve).andThen(parts.links()::check));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(config, entry, parts, pekko, ingress, spans, housekeeping);
         } catch (RuntimeException | InterruptedException e) {

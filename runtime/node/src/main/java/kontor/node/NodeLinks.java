@@ -1,15 +1,24 @@
 package kontor.node;
 
 import kontor.connectors.TaskMails;
+import kontor.ingress.Deployed;
 import kontor.kernel.access.TaskSignatures;
+import kontor.kernel.lint.Flow.Does;
+import kontor.kernel.model.RuleModel;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decides where the links to tasks and files lead. Without {@code http.public-url} only development has links. */
+/** Decides where the links to tasks, files and payments lead. Without {@code http.public-url} only development has links. */
 final class NodeLinks {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLinks.class);
+
     private final NodeConfig config;
     private volatile int port;
 
@@ -30,6 +39,26 @@ final class NodeLinks {
         }
         var readInConsole = !config.production() && config.connectors().mail() == null;
         return new TaskMails.Links(this::address, signatures, PekkoNode.CLOCK, readInConsole);
+    }
+
+    /** Warns if a release needs an address for checkout links, and the node has none. */
+    void check(Deployed deployed) {
+        var request = new Does("sends", $.CheckoutLink.request.name());
+        var verb = deployed.model().verb(request.target());
+        if (hasAddress() || verb == null || verb.shape().type() != CheckoutLink.Request.class) {
+            return;
+        }
+        var rules = deployed.model().rules().stream()
+                .filter(rule -> deployed.does().apply(rule).contains(request))
+                .map(RuleModel::name)
+                .toList();
+        if (!rules.isEmpty()) {
+            LOG.warn(
+                    "{} the rules {} ask for checkout links, and wait whenever a customer needs one; set"
+                            + " kontor.http.public-url (KONTOR_PUBLIC_URL)",
+                    Code.NO_PLACE_FOR_FILES,
+                    rules);
+        }
     }
 
     private boolean hasAddress() {

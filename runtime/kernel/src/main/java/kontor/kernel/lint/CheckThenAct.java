@@ -22,8 +22,12 @@ final class CheckThenAct {
     /** These check and write in one step. */
     private static final Set<String> CONDITIONAL = Set.of("tryCreate", "tryUpdate");
 
-    private static final Set<String> WAITS =
-            Set.of("kontor/sdk/Do.sleep", "kontor/sdk/Do.sleepUntil", "kontor/sdk/Do.next", "kontor/sdk/Users.decide");
+    private static final Set<String> WAITS = Set.of(
+            "kontor/sdk/Do.sleep",
+            "kontor/sdk/Do.sleepUntil",
+            "kontor/sdk/Do.next",
+            "kontor/sdk/Users.decide",
+            "kontor/sdk/builtin/CheckoutLink.outcome");
     private static final Set<String> CALLS = Set.of(
             "kontor/sdk/Do.step",
             "kontor/sdk/Api.fetch",

@@ -107,6 +107,8 @@ public final class Flow {
                     loaded.push(verb);
                 }
             }
+            case InvokeInstruction call
+            when MethodKey.of(call).waitsForLink() -> found.add(new Does("waits", "CheckoutLink.closed"));
             case InvokeInstruction call ->
                 call(call.owner().asInternalName(), call.name().stringValue());
             default -> {

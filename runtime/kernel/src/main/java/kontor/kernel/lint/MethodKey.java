@@ -15,6 +15,11 @@ record MethodKey(String owner, String name, String descriptor) {
                 call.type().stringValue());
     }
 
+    /** Whether this is {@code CheckoutLink.outcome}, which waits in code that no scan reads. */
+    boolean waitsForLink() {
+        return owner.equals("kontor/sdk/builtin/CheckoutLink") && name.equals("outcome");
+    }
+
     /** Returns the methods that a dynamic call names: a lambda's body, or the target of a method reference. */
     static List<MethodKey> handles(InvokeDynamicInstruction dynamic) {
         var found = new ArrayList<MethodKey>();

@@ -126,7 +126,7 @@ final class RuleWaits {
         if (used.stream().anyMatch(RuleWaits::mayCreateTask)) {
             node.types().add(Names.OWN_TASKS);
         }
-        if (used.stream().anyMatch(key -> WAITING.contains(key.name()))) {
+        if (used.stream().anyMatch(key -> WAITING.contains(key.name()) || key.waitsForLink())) {
             var scan = new WaitScan(wires);
             scan.read(method).forEach(wait -> node.types().add(wait.type()));
             if (scan.isUncertain()) {

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.model.Model;
+import kontor.sdk.builtin.$;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
@@ -106,6 +107,7 @@ final class WaitScan implements Operands.Interpreter {
 
     @Override
     public Object call(InvokeInstruction call, List<Object> arguments, int line) {
+        noteLink(MethodKey.of(call), line);
         var result = call.typeSymbol().returnType().descriptorString();
         var owner = call.owner().asInternalName();
         switch (owner + "." + call.name().stringValue()) {
@@ -133,6 +135,7 @@ final class WaitScan implements Operands.Interpreter {
 
     @Override
     public Object dynamic(InvokeDynamicInstruction call, List<Object> captured) {
+        MethodKey.handles(call).forEach(method -> noteLink(method, 0));
         return captured.isEmpty() ? Filter.CONSTANT : Operands.UNKNOWN;
     }
 
@@ -152,6 +155,12 @@ final class WaitScan implements Operands.Interpreter {
             edge(last);
         }
         return Operands.UNKNOWN;
+    }
+
+    private void noteLink(MethodKey method, int line) {
+        if (method.waitsForLink()) {
+            note(mention($.CheckoutLink.closed.name()), new Fields(List.of(Condition.SUBJECT)), Filter.SAFE, line);
+        }
     }
 
     private void note(Object message, Object condition, Filter filter, int line) {

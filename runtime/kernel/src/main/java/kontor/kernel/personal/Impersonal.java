@@ -9,6 +9,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.builtin.ApiKey;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.WebhookDelivery;
 import kontor.sdk.builtin.WebhookSubscription;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ public final class Impersonal {
     /** A URL may have a token, and a partner's answer may quote anything. */
     private static final Map<Class<?>, Set<String>> SECRETS = Map.of(
             ApiKey.class, Set.of("hash"),
+            CheckoutLink.class, Set.of("url", "token", "page", "progress"),
             WebhookSubscription.class, Set.of("url", "reason"),
             WebhookDelivery.class, Set.of("error"));
 

@@ -26,6 +26,7 @@ final class Details {
             "amount",
             "currency",
             "customer",
+            "link",
             "paymentIntent",
             "destination",
             "subscription",

@@ -18,6 +18,7 @@ import kontor.kernel.port.NodePause.Repeats;
 import kontor.kernel.port.NodePause.Result;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.RunWithSteps;
+import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -56,6 +57,8 @@ final class OutsideCalls {
             "email.compose",
             "slack.compose",
             "stripe.accountStatus",
+            "stripe." + StripeCheckout.ADDRESS,
+            "stripe." + StripeCheckout.LIST,
             "stripe.paymentStatus",
             "stripe.refundStatus");
 

@@ -5,6 +5,7 @@ import static kontor.ingress.http.PublicPage.escape;
 
 import io.helidon.http.HeaderNames;
 import java.math.RoundingMode;
+import java.time.Instant;
 import java.util.Currency;
 import java.util.Objects;
 import kontor.ingress.http.PublicPage;
@@ -12,18 +13,15 @@ import kontor.ingress.http.Reply;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Payment;
 
-/** The pages behind a checkout link. */
-final class CheckoutPage {
+/** The pages behind a checkout link; {@code href} leads from them to the link itself. */
+record CheckoutPage(String href, Instant now) {
     private static final String CONTACT = " Please contact the sender of this link.";
-
-    private CheckoutPage() {}
 
     static Reply redirect(String url) {
         return PublicPage.page(303, "Checkout", button(url, "Continue")).with(HeaderNames.LOCATION, url);
     }
 
-    /** Returns the page for a link's status; {@code href} leads from it to the link itself. */
-    static Reply status(CheckoutLink link, String href) {
+    Reply status(CheckoutLink link) {
         var pays = link.amount() != null;
         return switch (link.status()) {
             case OPEN ->
@@ -47,7 +45,7 @@ final class CheckoutPage {
     }
 
     // Whether the money goes back is up to the business, so the page promises nothing.
-    private static Reply unpaid(CheckoutLink link, String heading) {
+    private Reply unpaid(CheckoutLink link, String heading) {
         var payment = link.progress().payment();
         var money = switch (payment == null ? Payment.Status.DECLINED : payment.status()) {
             case SUCCEEDED -> "Your payment has arrived all the same. Do not pay again.";
@@ -57,12 +55,14 @@ final class CheckoutPage {
         return page(410, link, heading, money + CONTACT);
     }
 
-    private static Reply page(int status, CheckoutLink link, String heading, String html) {
+    private Reply page(int status, CheckoutLink link, String heading, String html) {
+        // The text may name a person, and an old mail must not show it for ever.
+        var description = now.isBefore(link.expires()) ? escape(link.page().description()) + "<br>" : "";
         var back = link.page().returnUrl();
         return PublicPage.page(
                 status,
                 heading,
-                "<p>" + escape(link.page().description()) + amount(link) + "</p><div>" + html + "</div>"
+                "<p>" + description + amount(link) + "</p><div>" + html + "</div>"
                         + (back == null ? "" : "<p><a href=\"" + escape(back) + "\">Back to the website</a></p>"));
     }
 
@@ -72,6 +72,6 @@ final class CheckoutPage {
         }
         var currency = Objects.requireNonNullElse(link.currency(), Currency.getInstance("EUR"));
         var amount = link.amount().setScale(currency.getDefaultFractionDigits(), RoundingMode.HALF_UP);
-        return "<br><strong>" + amount.toPlainString() + " " + currency + "</strong>";
+        return "<strong>" + amount.toPlainString() + " " + currency + "</strong>";
     }
 }

@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public final class CheckoutRoutes {
     private static final String PATH = StripeCheckout.PATH + "{token}";
-    private static final Pattern TOKEN = Pattern.compile("[\\w-]{16,128}");
+    private static final Pattern TOKEN = Pattern.compile("[0-9a-f]{32}");
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** The age up to which a late answer to a visit is used, so that a customer gets through to a slow Stripe. */
-    private static final Duration LATE_VISIT = Duration.ofMinutes(1);
+    /** A late answer lets the next visit through to a slow Stripe, and a refusal spares each reload a failed run. */
+    private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(30);
 
     private static final int MAX_UNANSWERED = 10_000;
 
@@ -84,22 +84,25 @@ public final class CheckoutRoutes {
             return PublicPage.invalid();
         }
         var href = (reason == Reason.LOOK ? "../" : "./") + link.token();
+        var page = new CheckoutPage(href, context.clock().instant());
         if (link.status().isClosed() || call.method().equals("HEAD")) {
-            return CheckoutPage.status(link, href);
+            return page.status(link);
         }
-        var isPaused = context.gateway().nodePause().state().paused();
-        if (isPaused || !(advance(call, Advance.of(link.id(), reason)) instanceof Outcome.Done(var value))) {
+        if (isSwitchedOff() || !(advance(call, Advance.of(link.id(), reason)) instanceof Outcome.Done(var value))) {
             // An open link may have been paid, so its page must not ask for money.
-            return link.isOpen() ? PublicPage.tryAgain(503) : CheckoutPage.status(link, href);
+            return link.isOpen() ? PublicPage.tryAgain(503) : page.status(link);
         }
         var after = Json.as(value, Advanced.class);
         if (!token.group().equals(after.link().token())) {
             // Its invoice has passed to another customer.
             return PublicPage.invalid();
         }
-        return after.sessionUrl() == null
-                ? CheckoutPage.status(after.link(), href)
-                : CheckoutPage.redirect(after.sessionUrl());
+        return after.sessionUrl() == null ? page.status(after.link()) : CheckoutPage.redirect(after.sessionUrl());
+    }
+
+    private boolean isSwitchedOff() {
+        var pause = context.gateway().nodePause();
+        return pause.state().paused() || pause.refusalOfCall("stripe", StripeCheckout.LIST) != null;
     }
 
     private @Nullable CheckoutLink find(String token) {
@@ -115,14 +118,19 @@ public final class CheckoutRoutes {
         if (unanswered.size() > MAX_UNANSWERED) {
             unanswered.clear();
         }
-        var oldest = context.clock().instant().minus(step.reason() == Reason.VISIT ? LATE_VISIT : PATIENCE);
+        var asked = context.clock().instant();
         var message = unanswered.computeIfAbsent(step, _ -> message(call, step));
         var admitted = context.submitter().submit(message, PATIENCE, false);
         if (admitted.answer() == null && !admitted.done()) {
             return null;
         }
-        unanswered.remove(step, message);
-        return message.time().isBefore(oldest) ? advance(call, step) : admitted.answer();
+        var isDone = admitted.answer() instanceof Outcome.Done;
+        var lifetime = isDone && step.reason() == Reason.LOOK ? PATIENCE : ANSWER_LIFETIME;
+        var isStale = message.time().plus(lifetime).isBefore(asked);
+        if (isDone || isStale) {
+            unanswered.remove(step, message);
+        }
+        return isStale ? advance(call, step) : admitted.answer();
     }
 
     private Message message(Call call, Advance step) {
