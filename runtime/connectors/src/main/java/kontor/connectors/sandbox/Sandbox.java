@@ -17,14 +17,16 @@ import kontor.kernel.model.Json;
 public final class Sandbox implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final StripeSandbox stripe = new StripeSandbox();
+    private final StripeSandbox stripe;
 
     private Sandbox(HttpServer server, Clock clock) {
         this.server = server;
+ stripe = new StripeSandbox(clock, null, () -> url() + "checkout/");
         var shippo = new ShippoSandbox(url() + "shippo/", clock);
         var supplier = new SupplierSandbox();
         serve("/stripe/", stripe::answer);
-        serve("/shippo/", shippo::answer);
+        serve("/checkout/", stripe::page);
+serve("/shippo/", shippo::answer);
         serve("/supplier/", supplier::answer);
         server.setExecutor(threads);
         server.start();

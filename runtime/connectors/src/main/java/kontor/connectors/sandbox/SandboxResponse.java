@@ -12,9 +12,15 @@ import kontor.kernel.model.Json;
  *
  * @param status the HTTP status
  * @param type the content type
- * @param body the text
+ * @param body the text, which for a redirect is its target
  */
 record SandboxResponse(int status, String type, String body) {
+    private static final int SEE_OTHER = 303;
+
+    static SandboxResponse redirect(String url) {
+        return new SandboxResponse(SEE_OTHER, "text/plain; charset=utf-8", url);
+    }
+
     static SandboxResponse json(int status, JsonNode body) {
         return new SandboxResponse(status, "application/json", Json.text(body));
     }
@@ -26,6 +32,10 @@ record SandboxResponse(int status, String type, String body) {
     void send(HttpExchange exchange) throws IOException {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        if (status == SEE_OTHER) {
+            exchange.getResponseHeaders().set("Location", body);
+        }
         exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);
     }

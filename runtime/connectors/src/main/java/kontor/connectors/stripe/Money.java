@@ -6,12 +6,14 @@ import java.util.Locale;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Converts amounts to and from Stripe's whole minor units. The number of digits per currency follows Stripe's list
  * (https://docs.stripe.com/currencies), which differs from ISO 4217 for ISK and UGX.
  */
-final class Money {
+@ApiStatus.Internal
+public final class Money {
     private static final Set<String> WITHOUT_DIGITS = Set.of(
             "BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF");
     private static final Set<String> THREE_DIGITS = Set.of("BHD", "JOD", "KWD", "OMR", "TND");
@@ -48,7 +50,7 @@ final class Money {
     }
 
     /** Minor units as an amount, with as many digits as the currency has. */
-    static BigDecimal major(long minor, String currency) {
+    public static BigDecimal major(long minor, String currency) {
         return BigDecimal.valueOf(minor, digits(code(currency)));
     }
 
