@@ -27,6 +27,8 @@ public final class Names {
 
     /** The prefix of the rules of subscriptions. */
     public static final String SUBSCRIPTION_RULES = "BuiltIn.Webhooks.";
+    /** The prefix of the rules that look for disputes and unmatched payments. */
+    public static final String RECONCILIATION_RULES = "BuiltIn.Reconciliation.";
 
     /** The rule that forwards events to subscriptions. */
     public static final String FORWARD_RULE = SUBSCRIPTION_RULES + "forward";

@@ -59,12 +59,15 @@ public final class Rehearsal {
     private final ExportedRuns exported;
     private @Nullable Instant start;
     private boolean crashing;
+    private Model playedModel;
     private @Nullable Long crashSeed;
     private @Nullable Playthrough played;
 
     private Rehearsal(BusinessCode code) {
         this.code = code;
         this.model = code.model();
+        // The daily searches at Stripe would add runs and calls to stories in which they can find nothing.
+        this.playedModel = model.withoutReconciliation();
         this.exported = new ExportedRuns(model, provisions);
     }
 
@@ -194,6 +197,13 @@ public final class Rehearsal {
         return add(new StoryEvent.Paying(action));
     }
 
+    /** Also runs the daily searches for disputes and unmatched payments, as a node does. */
+    public Rehearsal withReconciliation() {
+        playedModel = model;
+        played = null;
+        return this;
+    }
+
     /** Time passes. */
     public Rehearsal after(Duration duration) {
         return add(new StoryEvent.After(duration));
@@ -319,7 +329,7 @@ public final class Rehearsal {
         var from = start != null ? start : Objects.requireNonNullElse(exported.time(), START);
         return provisions.during(provided -> {
             var given = provided.with(provisions.databases.requiredBy(exported::hadFailedIn));
-            var playthrough = new Playthrough(model, new OutsideWorld(answers, connectors, given), chance, from);
+            var playthrough = new Playthrough(playedModel, new OutsideWorld(answers, connectors, given), chance, from);
             exported.writeTo(playthrough.store());
             playthrough.play(
                     Stream.concat(exported.rows().stream(), events.stream()).toList());

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param purpose the id of the order or invoice; null for a call of {@code api.stripe}
  * @param amount the collected amount
  * @param currency the code in lower case
- * @param refunded the sum of its refunds
+ * @param refunded the sum of its refunds and of a lost dispute
  */
 public record TestCharge(
         String intent,

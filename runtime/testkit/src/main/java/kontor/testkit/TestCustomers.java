@@ -5,6 +5,8 @@ import java.util.Map;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Reason;
+import kontor.sdk.builtin.Payment.DisputeOutcome;
+import kontor.sdk.builtin.PaymentDispute;
 import kontor.virtual.VirtualStripe;
 
 /** Plays customers and Stripe at one moment of a rehearsal. A {@code link} is the id of a {@link CheckoutLink}. */
@@ -62,6 +64,50 @@ public final class TestCustomers {
             report(link);
         }
         return isAccepted;
+    }
+
+    /**
+     * Disputes all that is left of a payment. The node learns of it from {@link #reportDispute}, or within a day in a story that has
+     * {@link Rehearsal#withReconciliation}.
+     *
+     * @param payment the id of the order, invoice or intent
+     * @param reason Stripe's word, such as {@code fraudulent}
+     */
+    public void disputeUnreported(String payment, String reason) {
+        stripe.dispute(intentOf(payment), reason, playthrough.now());
+    }
+
+    /** Disputes a payment, and tells the node. See {@link #disputeUnreported}. */
+    public void dispute(String payment, String reason) {
+        disputeUnreported(payment, reason);
+        reportDispute(payment);
+    }
+
+    /** Lets the bank decide the dispute of a payment. No webhook arrives. */
+    public void closeDisputeUnreported(String payment, DisputeOutcome outcome) {
+        stripe.closeDispute(intentOf(payment), outcome);
+    }
+
+    /** Lets the bank decide the dispute of a payment, and tells the node. */
+    public void closeDispute(String payment, DisputeOutcome outcome) {
+        closeDisputeUnreported(payment, outcome);
+        reportDispute(payment);
+    }
+
+    /** Tells the node to read the dispute of a payment, as a webhook does. */
+    public void reportDispute(String payment) {
+        playthrough.when(
+                $.PaymentDispute.check.name(), new PaymentDispute.Check(VirtualStripe.disputeId(intentOf(payment))));
+    }
+
+    private String intentOf(String payment) {
+        var charges = world().charges();
+        return charges.stream()
+                .filter(charge -> payment.equals(charge.purpose()) || payment.equals(charge.intent()))
+                .map(TestCharge::intent)
+                .findFirst()
+                .orElseThrow(() ->
+                        new AssertionError("Stripe has collected nothing for '" + payment + "'; it has " + charges));
     }
 
     private CheckoutLink advance(String link, Reason reason) {

@@ -12,6 +12,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.SchemaFiller;
 import kontor.kernel.model.SimulatedTurns;
 import kontor.kernel.port.StripeCheckout;
+import kontor.kernel.port.StripeRecords;
 import kontor.kernel.run.RandomTokens;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.ShippoApi;
@@ -130,6 +131,9 @@ public final class DefaultAnswers {
             case StripeCheckout.LIST ->
                 new StripeCheckout.Sessions(account.sessions(
                         read(request, StripeCheckout.Query.class).link(), now));
+            case StripeRecords.DISPUTE -> account.findDispute(request.asText());
+            case StripeRecords.DISPUTES -> account.disputes(read(request, StripeRecords.Range.class));
+            case StripeRecords.CHECKOUTS -> account.checkouts(read(request, StripeRecords.Range.class));
             case StripeCheckout.EXPIRE -> account.expire(request.asText(), now);
             case StripeCheckout.KEEP_METHOD -> account.keepMethod(request.asText());
             default -> throw unknown(call);

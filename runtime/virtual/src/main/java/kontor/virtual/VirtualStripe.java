@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +18,15 @@ import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.NewSession;
 import kontor.kernel.port.StripeCheckout.Session;
 import kontor.kernel.port.StripeCheckout.State;
+import kontor.kernel.port.StripeRecords;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Standing;
+import kontor.sdk.builtin.Payment.DisputeOutcome;
+import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.UnmatchedPayment;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +38,24 @@ public final class VirtualStripe {
 
     private final Map<String, Optional<Method>> defaults = new HashMap<>();
     private final Map<String, Intent> intents = new LinkedHashMap<>();
-    private final Map<String, Visit> sessions = new HashMap<>();
+    private final Map<String, Visit> sessions = new LinkedHashMap<>();
     private final Map<String, List<Visit>> byLink = new HashMap<>();
+    private final Map<String, Dispute> disputes = new LinkedHashMap<>();
+
+    private record Dispute(
+            Intent intent, BigDecimal amount, String reason, Instant created, PaymentDispute.Status status) {
+        PaymentDispute seen() {
+            return new PaymentDispute(
+                    disputeId(intent.id()),
+                    intent.purpose(),
+                    intent.id(),
+                    amount,
+                    currency(intent),
+                    reason,
+                    created.plus(Duration.ofDays(7)),
+                    status);
+        }
+    }
 
     /** A payment method. A debit shows its {@code declineCode} only after days. */
     public record Method(@Nullable String declineCode, boolean isDebit) {}
@@ -43,7 +64,7 @@ public final class VirtualStripe {
      * An attempt to take money.
      *
      * @param purpose the id of the order or invoice, if it has one
-     * @param refunds the amounts by the ids of their refunds
+     * @param refunds the amounts by the ids of their refunds, or of a lost dispute
      */
     public record Intent(
             String id,
@@ -61,6 +82,10 @@ public final class VirtualStripe {
             return declineCode == null ? State.SUCCEEDED : State.FAILED;
         }
 
+        BigDecimal kept() {
+            return refunds.values().stream().reduce(amount, BigDecimal::subtract);
+        }
+
         Standing standing(Instant now) {
             return state(now) == State.FAILED
                     ? new Standing(id, "declined", "The payment was declined.", declineCode)
@@ -71,6 +96,7 @@ public final class VirtualStripe {
     private static final class Visit {
         final String id;
         final NewSession wanted;
+        final Instant created;
         Instant expires;
 
         @Nullable
@@ -81,6 +107,7 @@ public final class VirtualStripe {
         Visit(String id, NewSession wanted, Instant now) {
             this.id = id;
             this.wanted = wanted;
+            created = now;
             expires = now.plusSeconds(
                     Math.clamp(Duration.between(now, wanted.expires()).toSeconds(), 1_800, 86_400));
         }
@@ -181,9 +208,67 @@ public final class VirtualStripe {
 
     synchronized StripeApi.Refund refund(String id, StripeApi.NewRefund wanted) {
         if (intents.get(wanted.paymentIntent()) instanceof Intent intent) {
+            if (disputes.get(disputeId(intent.id())) instanceof Dispute dispute
+                    && dispute.status() != PaymentDispute.Status.WON
+                    && !intent.refunds().containsKey(id)) {
+                throw new KontorException(
+                        Code.STRIPE_REFUSED,
+                        "Stripe refuses refund (charge_disputed): the payment has been charged back");
+            }
             intent.refunds().put(id, wanted.amount());
         }
         return new StripeApi.Refund(id, "succeeded", wanted.amount(), wanted.paymentIntent());
+    }
+
+    public static String disputeId(String intent) {
+        return intent.replace("pi_", "du_");
+    }
+
+    /** Opens the one dispute that an intent can have here. */
+    public synchronized void dispute(String intent, String reason, Instant now) {
+        var paid = Objects.requireNonNull(intents.get(intent));
+        disputes.putIfAbsent(
+                disputeId(intent), new Dispute(paid, paid.kept(), reason, now, PaymentDispute.Status.OPEN));
+    }
+
+    public synchronized void closeDispute(String intent, DisputeOutcome outcome) {
+        var id = disputeId(intent);
+        var open = Objects.requireNonNull(disputes.get(id), "the payment has no dispute; dispute it first");
+        disputes.put(
+                id,
+                new Dispute(
+                        open.intent(),
+                        open.amount(),
+                        open.reason(),
+                        open.created(),
+                        PaymentDispute.Status.valueOf(outcome.name())));
+        open.intent().refunds().put(id, outcome == DisputeOutcome.LOST ? open.amount() : BigDecimal.ZERO);
+    }
+
+    synchronized StripeRecords.Disputes findDispute(String id) {
+        return new StripeRecords.Disputes(
+                disputes.get(id) instanceof Dispute one ? List.of(one.seen()) : List.of(), null);
+    }
+
+    synchronized StripeRecords.Disputes disputes(StripeRecords.Range range) {
+        var found = disputes.values().stream().filter(one -> range.contains(one.created()));
+        return new StripeRecords.Disputes(found.map(Dispute::seen).toList(), null);
+    }
+
+    synchronized StripeRecords.Checkouts checkouts(StripeRecords.Range range) {
+        var items = new ArrayList<UnmatchedPayment>();
+        for (var visit : sessions.values()) {
+            if (range.contains(visit.created)
+                    && visit.intent instanceof Intent paid
+                    && paid.kept().signum() > 0) {
+                items.add(new UnmatchedPayment(paid.id(), visit.wanted.link(), paid.amount(), currency(paid), false));
+            }
+        }
+        return new StripeRecords.Checkouts(items, null);
+    }
+
+    private static Currency currency(Intent intent) {
+        return Currency.getInstance(intent.currency().toUpperCase(Locale.ROOT));
     }
 
     static String customer(String name) {

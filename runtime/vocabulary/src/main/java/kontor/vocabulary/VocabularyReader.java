@@ -66,7 +66,9 @@ final class VocabularyReader {
                     .removeIf(name -> name.startsWith("Webhook")
                             || name.equals("InvoiceNumbering")
                             || name.equals("AgentExchange")
-                            || name.equals("CheckoutLink"));
+                            || name.equals("CheckoutLink")
+                            || name.equals("PaymentDispute")
+                            || name.equals("UnmatchedPayment"));
         }
         return taken;
     }

@@ -62,6 +62,13 @@ final class Marks {
         return metadata;
     }
 
+    /** Returns the id of the payment for which an intent was created; null for any other intent. */
+    static @Nullable String payment(@Nullable Map<String, String> metadata) {
+        return metadata != null && metadata.get(PURPOSE) instanceof String purpose && purpose.startsWith(PAYMENT)
+                ? purpose.substring(PAYMENT.length())
+                : null;
+    }
+
     static boolean has(@Nullable Map<String, String> metadata, String key, String value) {
         return metadata != null && value.equals(metadata.get(key));
     }

@@ -13,6 +13,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.StripeCheckout;
+import kontor.kernel.port.StripeRecords;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewAccountLink;
 import kontor.sdk.api.StripeApi.NewConnectedAccount;
@@ -31,8 +32,15 @@ public final class StripeConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "stripe";
 
-    private static final Set<String> READS =
-            Set.of("paymentStatus", "refundStatus", "accountStatus", StripeCheckout.ADDRESS, StripeCheckout.LIST);
+    private static final Set<String> READS = Set.of(
+            "paymentStatus",
+            "refundStatus",
+            "accountStatus",
+            StripeCheckout.ADDRESS,
+            StripeCheckout.LIST,
+            StripeRecords.DISPUTE,
+            StripeRecords.DISPUTES,
+            StripeRecords.CHECKOUTS);
     private static final Set<String> CREATES =
             Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
@@ -44,6 +52,7 @@ public final class StripeConnector implements Connector {
             Customers customers,
             Checkouts checkouts,
             SavedMethods methods,
+            AccountRecords records,
             StripeErrors errors) {}
 
     /** Creates a connector that has no address for checkout links. */
@@ -80,6 +89,7 @@ public final class StripeConnector implements Connector {
                 new Customers(stripe),
                 new Checkouts(stripe, errors),
                 new SavedMethods(stripe),
+                new AccountRecords(stripe),
                 errors);
     }
 
@@ -153,6 +163,10 @@ public final class StripeConnector implements Connector {
             case StripeCheckout.LIST -> called.checkouts().list(given(request, StripeCheckout.Query.class));
             case StripeCheckout.EXPIRE -> called.checkouts().expire(request.asText());
             case StripeCheckout.KEEP_METHOD -> called.methods().keep(request.asText());
+            case StripeRecords.DISPUTE -> called.records().dispute(request.asText());
+            case StripeRecords.DISPUTES -> called.records().disputes(given(request, StripeRecords.Range.class));
+            case StripeRecords.CHECKOUTS ->
+                called.records().checkouts(given(request, StripeRecords.Range.class), address);
             default ->
                 throw Connector.unknownOperation(
                         NAME,

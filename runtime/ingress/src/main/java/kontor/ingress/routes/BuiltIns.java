@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import kontor.kernel.Names;
 import kontor.kernel.builtin.BuiltIn;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
@@ -21,8 +22,11 @@ public final class BuiltIns {
     private BuiltIns() {}
 
     public static boolean has(RuleModel rule) {
-        // Only nodes with searchable fields have the rule that computes embeddings.
-        return BUILT_IN.rule(rule.name()) != null || rule.name().equals(EmbedRule.NAME);
+        // Only nodes with searchable fields have the rule that computes embeddings, and few have all for
+        // reconciliation.
+        return BUILT_IN.rule(rule.name()) != null
+                || rule.name().equals(EmbedRule.NAME)
+                || rule.name().startsWith(Names.RECONCILIATION_RULES);
     }
 
     public static boolean has(NounModel noun) {

@@ -3,6 +3,7 @@ package kontor.kernel.builtin;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
+import static kontor.sdk.Do.every;
 import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.now;
@@ -19,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.Audience;
 import kontor.sdk.Business;
+import kontor.sdk.Missed;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API.KeyIssued;
@@ -196,6 +198,24 @@ public final class BuiltIn implements Business {
 
         final Rule webhook =
                 on($.Webhook.received, hook -> LinkRequests.hint(hook)).when(hook -> LinkRequests.concernsLink(hook));
+    }
+
+    /** {@code $.PaymentDispute} and {@code $.UnmatchedPayment}. A node has only those of these rules that its businesses need. */
+    static final class Reconciliation {
+        final Rule check = on($.PaymentDispute.check, wanted -> DisputeChecks.check(wanted.id()))
+                .retry(StripeReads.RETRY)
+                .inOrder();
+
+        final Rule webhook = on($.Webhook.received, hook -> DisputeChecks.hint(hook))
+                .when(hook -> DisputeChecks.concernsDispute(hook));
+
+        final Rule disputes = every("17 4 * * *", () -> DisputeChecks.search())
+                .missed(Missed.ALL)
+                .retry(StripeReads.RETRY);
+
+        final Rule checkouts = every("47 4 * * *", () -> UnmatchedPayments.search())
+                .missed(Missed.ALL)
+                .retry(StripeReads.RETRY);
     }
 
     /** {@code $.API}. */

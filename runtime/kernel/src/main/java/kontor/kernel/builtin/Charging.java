@@ -83,7 +83,8 @@ final class Charging {
         }
         // See Crediting for the order of these steps.
         var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
-        // The charge of a replacement may not have seen this payment. An earlier release went on without the second read.
+        // The charge of a replacement may not have seen this payment. An earlier release went on without the second
+        // read.
         if (current.status() == Invoice.Status.VOID && VoidInvoices.isVoid(id)) {
             db.update($.Payment, id, $.Payment.status.to(Status.DECLINED), $.Payment.error.to("the invoice is void"));
             throw refuse("the invoice " + id + " is void, and is not charged");
@@ -120,7 +121,8 @@ final class Charging {
     }
 
     private static RuntimeException voidedMeanwhile(String invoice) {
-        return refuse("the invoice " + invoice + " was voided while it was being charged, and its payment has succeeded; refund it");
+        return refuse("the invoice " + invoice
+                + " was voided while it was being charged, and its payment has succeeded; refund it");
     }
 
     // The id may have been that of an order, or of an invoice that was deleted or edited.
@@ -347,7 +349,7 @@ final class Charging {
                 payment.link());
     }
 
-    private static Status status(String word) {
+    static Status status(String word) {
         return switch (word) {
             case "succeeded" -> Status.SUCCEEDED;
             case "processing", "requires_capture" -> Status.DUE;
@@ -369,8 +371,13 @@ final class Charging {
         if (noted.link() != null) {
             return report(outcome);
         }
-        if (noted.status() == Status.SUCCEEDED && noted.intent() != null && noted.invoice() instanceof String invoice && VoidInvoices.isVoid(invoice)) {
-            send($.Payment.unexpected, new Payment.Unexpected(noted.id(), invoice, noted.account(), noted.amount(), noted.currency()));
+        if (noted.status() == Status.SUCCEEDED
+                && noted.intent() != null
+                && noted.invoice() instanceof String invoice
+                && VoidInvoices.isVoid(invoice)) {
+            send(
+                    $.Payment.unexpected,
+                    new Payment.Unexpected(noted.id(), invoice, noted.account(), noted.amount(), noted.currency()));
         } else {
             announce(noted);
         }

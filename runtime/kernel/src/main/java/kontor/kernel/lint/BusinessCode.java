@@ -52,6 +52,7 @@ public final class BusinessCode {
             Function<String, byte @Nullable []> resources,
             RuleAnalysis rules,
             List<Need> needs,
+            Set<String> verbs,
             Set<String> awaited,
             Map<String, Set<String>> waits,
             Set<String> withoutUndo,
@@ -109,10 +110,15 @@ public final class BusinessCode {
                         .orElse(null));
         this.eagerResources = new LinkedHashMap<>();
         var index = index(businesses, classes);
-        var built = ModelBuilder.buildNaming(
-                indexes, businesses, facts::read, eagerResources::putAll, one -> MigrationScan.of(one, index));
-
         var waits = WaitScan.of(own, wires);
+        var built = ModelBuilder.buildNaming(
+                indexes,
+                businesses,
+                facts::read,
+                eagerResources::putAll,
+                one -> MigrationScan.of(one, index),
+                waits.verbs());
+
         var awaited = waits.awaited();
         if (waits.sites().stream().anyMatch(site -> site.filter() != WaitScan.Filter.SAFE)) {
             facts.addMistakes(new DroppedEvents(index, own, wires)::in);
@@ -124,6 +130,7 @@ public final class BusinessCode {
                 resources,
                 new DataScan(built, facts, wires, index, own, resources),
                 needs,
+                waits.verbs(),
                 awaited,
                 new RuleWaits(own, awaited, wires).of(built.rules(), facts),
                 facts.undos().rulesWithoutUndo(own),
@@ -154,7 +161,8 @@ public final class BusinessCode {
                     return facts.fingerprints().getOrDefault(body, "");
                 },
                 resources::putAll,
-                one -> MigrationScan.of(one, index(analysis.businesses(), analysis.classes())));
+                one -> MigrationScan.of(one, index(analysis.businesses(), analysis.classes())),
+                analysis.verbs());
         return bodies.equals(facts.fingerprints().keySet())
                 ? new BusinessCode(this, built, resources)
                 : new BusinessCode(analysis.indexes(), analysis.businesses(), analysis.classes(), analysis.resources());

@@ -18,6 +18,7 @@ import kontor.sdk.words.Condition;
 import kontor.sdk.words.Event;
 import kontor.sdk.words.Field;
 import kontor.sdk.words.PayloadField;
+import kontor.sdk.words.Verb;
 import org.jspecify.annotations.Nullable;
 
 /** Scans class files for the messages that a business waits for, and the fields by which it waits. */
@@ -28,6 +29,7 @@ final class WaitScan implements Operands.Interpreter {
     private final List<Wait> waits = new ArrayList<>();
     private final List<Site> sites = new ArrayList<>();
     private final Set<String> mentioned = new TreeSet<>();
+    private final Set<String> verbs = new TreeSet<>();
     private @Nullable Field<?, ?> last;
     private boolean uncertain;
 
@@ -70,6 +72,11 @@ final class WaitScan implements Operands.Interpreter {
         return scan;
     }
 
+    /** Returns the verbs that the code names, for whatever purpose. */
+    Set<String> verbs() {
+        return verbs;
+    }
+
     List<Site> sites() {
         return sites;
     }
@@ -89,7 +96,11 @@ final class WaitScan implements Operands.Interpreter {
 
     @Override
     public Object field(FieldInstruction load) {
-        return switch (wires.word(load)) {
+        var word = wires.word(load);
+        if (word instanceof Verb<?> verb) {
+            verbs.add(verb.name());
+        }
+        return switch (word) {
             case Event<?> event -> mention(event.name());
             case Field<?, ?> field -> {
                 last = field;

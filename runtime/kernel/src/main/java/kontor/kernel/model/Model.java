@@ -121,6 +121,27 @@ public final class Model {
                 nouns, verbs, rules, triggers, businesses, policies, deployment, fingerprints, analysis, overrides);
     }
 
+    /** Returns it without the schedules that search Stripe for disputes and unmatched payments. */
+    @ApiStatus.Internal
+    public Model withoutReconciliation() {
+        var kept = new LinkedHashMap<>(rules);
+        return kept.values()
+                        .removeIf(rule -> rule.name().startsWith(Names.RECONCILIATION_RULES)
+                                && rule.listens() instanceof Listens.Ticks)
+                ? new Model(
+                        nouns,
+                        verbs,
+                        kept,
+                        triggers,
+                        businesses,
+                        policies,
+                        deployment,
+                        withoutUndo,
+                        analysis,
+                        overrides)
+                : this;
+    }
+
     /** Returns a copy that knows the class files of its rules. */
     @ApiStatus.Internal
     public Model with(RuleAnalysis known) {

@@ -48,13 +48,15 @@ public final class ModelBuilder {
     private final WebhookWords webhooks;
     private final NumberingWords numbering;
     private final CheckoutWords checkout;
+    private final ReconciliationWords reconciliation;
     private final boolean ownsExchanges;
     private Lineage lineage = Lineage.NONE;
 
-    private ModelBuilder(BiFunction<String, Object, String> fingerprint, Collection<Index> indexes) {
+    private ModelBuilder(BiFunction<String, Object, String> fingerprint, Collection<Index> indexes, Set<String> used) {
         this.webhooks = new WebhookWords(indexes);
         this.numbering = new NumberingWords(indexes);
         this.checkout = new CheckoutWords(indexes, webhooks);
+        this.reconciliation = new ReconciliationWords(indexes, used, webhooks, checkout);
         this.ownsExchanges = TakenNames.include(indexes, AgentExchange.class);
         this.fingerprint = fingerprint;
     }
@@ -88,18 +90,19 @@ public final class ModelBuilder {
             Collection<? extends Class<? extends Business>> classes,
             BiFunction<String, Object, String> fingerprint,
             Consumer<Map<String, EagerResource>> eager) {
-        return buildNaming(indexes, classes, fingerprint, eager, _ -> new Migrations.Scanned(null, ""));
+        return buildNaming(indexes, classes, fingerprint, eager, _ -> new Migrations.Scanned(null, ""), Set.of());
     }
 
-    /** Also knows the code of each migration. */
+    /** Also knows the code of each migration, and the verbs that the businesses have {@code used}. */
     @ApiStatus.Internal
     public static Model buildNaming(
             Collection<Index> indexes,
             Collection<? extends Class<? extends Business>> classes,
             BiFunction<String, Object, String> fingerprint,
             Consumer<Map<String, EagerResource>> eager,
-            Function<Migration, Migrations.Scanned> scan) {
-        var builder = new ModelBuilder(fingerprint, indexes);
+            Function<Migration, Migrations.Scanned> scan,
+            Set<String> used) {
+        var builder = new ModelBuilder(fingerprint, indexes, used);
         indexes.forEach(builder::vocabulary);
         builder.semanticSearch();
         builder.httpWrites();
@@ -131,9 +134,14 @@ public final class ModelBuilder {
                 .filter(webhooks::keeps)
                 .filter(numbering::keeps)
                 .filter(checkout::keeps)
+                .filter(reconciliation::keeps)
                 .filter(noun -> !ownsExchanges || noun.type() != AgentExchange.class)
                 .forEach(noun -> noun(noun, origin));
-        index.verbs().stream().filter(webhooks::keeps).filter(checkout::keeps).forEach(this::verb);
+        index.verbs().stream()
+                .filter(webhooks::keeps)
+                .filter(checkout::keeps)
+                .filter(reconciliation::keeps)
+                .forEach(this::verb);
     }
 
     private void noun(Noun<?> noun, String origin) {
@@ -283,7 +291,7 @@ public final class ModelBuilder {
     }
 
     private void rule(String name, String business, Rule rule) {
-        if (!webhooks.keeps(name) || !numbering.keeps(name) || !checkout.keeps(name)) {
+        if (!webhooks.keeps(name) || !numbering.keeps(name) || !checkout.keeps(name) || !reconciliation.keeps(name)) {
             return;
         }
         var model = switch (rule) {

@@ -19,6 +19,7 @@ import kontor.kernel.port.NodePause.Result;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.port.StripeCheckout;
+import kontor.kernel.port.StripeRecords;
 import kontor.kernel.release.Inventory;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -59,6 +60,9 @@ final class OutsideCalls {
             "stripe.accountStatus",
             "stripe." + StripeCheckout.ADDRESS,
             "stripe." + StripeCheckout.LIST,
+            "stripe." + StripeRecords.DISPUTE,
+            "stripe." + StripeRecords.DISPUTES,
+            "stripe." + StripeRecords.CHECKOUTS,
             "stripe.paymentStatus",
             "stripe.refundStatus");
 
