@@ -67,7 +67,7 @@ class AccountRecordsTest {
         return """
                 {"id": "cs_%s", "object": "checkout.session", "amount_total": 900, "currency": "jpy", "metadata": {"kontor_link": "o"},
                  "success_url": "https://%s/pay/token/status",
-                 "payment_intent": {"id": "pi_%s", "latest_charge": {"id": "ch_1", "refunded": %s}}}
+                 "payment_intent": {"id": "pi_%s", "object": "payment_intent", "latest_charge": {"id": "ch_1", "object": "charge", "refunded": %s}}}
                 """.formatted(id, host, id, refunded);
     }
 
