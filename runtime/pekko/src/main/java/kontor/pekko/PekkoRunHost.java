@@ -484,6 +484,10 @@ final class PekkoRunHost implements RunHost {
             outcome = Called.REFUSED;
             error = e.code();
             throw e;
+        } catch (Connector.NotYet e) {
+            outcome = Called.DONE;
+            error = null;
+            throw e;
         } finally {
             thread.setContextClassLoader(release);
             var took = System.nanoTime() - began;

@@ -139,7 +139,7 @@ final class ConnectedAccounts {
                         com.stripe.model.Transfer::getCreated,
                         one -> marks.isOfStep(one.getMetadata())),
                 () -> {
-                    var funds = TransferFunds.of(stripe, request, isShare);
+                    var funds = TransferFunds.of(stripe, request, isShare, attempt.times());
                     var params = TransferCreateParams.builder()
                             .setAmount(funds.minor())
                             .setCurrency(funds.currency())

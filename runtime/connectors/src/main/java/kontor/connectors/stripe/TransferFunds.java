@@ -3,11 +3,14 @@ package kontor.connectors.stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.StripeException;
 import com.stripe.model.BalanceTransaction;
+import com.stripe.model.Charge;
 import com.stripe.model.PaymentIntent;
 import com.stripe.param.ChargeRetrieveParams;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.List;
+import java.time.Duration;
+import kontor.kernel.port.CallAttempt;
+import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.spi.Code;
@@ -21,12 +24,21 @@ import org.jspecify.annotations.Nullable;
  */
 record TransferFunds(long minor, String currency, @Nullable String charge) {
 
-    private static final List<Integer> UNREADABLE = List.of(403, 404);
+    // Longer than any bank debit takes.
+    private static final Duration LONGEST_WAIT = Duration.ofDays(30);
+    private static final long FIRST_PAUSE_SECONDS = 2;
+    private static final long LONGEST_PAUSE_SECONDS = 3_600;
 
-    static TransferFunds of(StripeClient stripe, NewTransfer request, boolean isShare) throws StripeException {
+    static TransferFunds of(StripeClient stripe, NewTransfer request, boolean isShare, CallAttempt.Times times)
+            throws StripeException {
         var source = request.paymentIntent();
-        var payment = source != null && source.startsWith("pi_") ? charged(stripe, source) : null;
-        var id = payment == null ? source : payment.getLatestCharge();
+        var payment = source != null && source.startsWith("pi_")
+                ? stripe.v1().paymentIntents().retrieve(source)
+                : null;
+        if (isShare && payment != null && "processing".equals(payment.getStatus())) {
+            throw unsettled(payment.getId(), times);
+        }
+        var id = payment == null ? source : latestCharge(payment);
         if (!isShare || id == null) {
             return new TransferFunds(Money.minor(request.amount(), request.currency()), request.currency(), id);
         }
@@ -39,18 +51,45 @@ record TransferFunds(long minor, String currency, @Nullable String charge) {
                                     .addExpand("balance_transaction")
                                     .build());
             long share = Money.minor(request.amount(), charge.getCurrency());
+            requireSettled(charge, times);
             var settled = charge.getBalanceTransactionObject();
             return settled == null || settled.getCurrency().equals(charge.getCurrency())
                     ? new TransferFunds(share, charge.getCurrency(), id)
                     : converted(share, charge.getAmount(), settled, id);
         } catch (StripeException e) {
-            if (payment == null || e.getStatusCode() == null || !UNREADABLE.contains(e.getStatusCode())) {
+            if (payment == null || !StripeErrors.isUnreadable(e)) {
                 throw e;
             }
             // A restricted key may not read balances. Stripe refuses the transfer if the charge has settled in another
             // currency.
             return new TransferFunds(Money.minor(request.amount(), payment.getCurrency()), payment.getCurrency(), id);
         }
+    }
+
+    private static void requireSettled(Charge charge, CallAttempt.Times times) {
+        if ("failed".equals(charge.getStatus())) {
+            throw new KontorException(
+                    Code.STRIPE_REFUSED, "the charge " + charge.getId() + " has failed, so nothing of it can be moved");
+        }
+        // Stripe sends null until the transaction exists. A stand-in that has none leaves the field out.
+        var isAwaited = charge.getBalanceTransaction() == null
+                && charge.getRawJsonObject().has("balance_transaction");
+        if (isAwaited || "pending".equals(charge.getStatus())) {
+            throw unsettled(charge.getId(), times);
+        }
+    }
+
+    private static RuntimeException unsettled(String payment, CallAttempt.Times times) {
+        var waited = Duration.between(times.step(), times.now());
+        if (waited.compareTo(LONGEST_WAIT) > 0) {
+            return new KontorException(
+                    Code.STRIPE_REFUSED,
+                    "Stripe has not settled " + payment + " after " + LONGEST_WAIT.toDays()
+                            + " days, so no share of it was sent; look at the payment there");
+        }
+        return new Connector.NotYet(
+                "the share waits until Stripe has settled " + payment,
+                Duration.ofSeconds(Math.clamp(waited.toSeconds() / 4, FIRST_PAUSE_SECONDS, LONGEST_PAUSE_SECONDS)));
     }
 
     // Rounded down, so that the shares of a payment never exceed it.
@@ -63,13 +102,12 @@ record TransferFunds(long minor, String currency, @Nullable String charge) {
     }
 
     // A payment has one charge for each attempt.
-    private static PaymentIntent charged(StripeClient stripe, String id) throws StripeException {
-        var payment = stripe.v1().paymentIntents().retrieve(id);
+    private static String latestCharge(PaymentIntent payment) {
         if (payment.getLatestCharge() == null) {
             throw new KontorException(
                     Code.STRIPE_REFUSED,
-                    "the payment " + id + " has taken no money yet, so nothing of it can be moved");
+                    "the payment " + payment.getId() + " has taken no money yet, so nothing of it can be moved");
         }
-        return payment;
+        return payment.getLatestCharge();
     }
 }

@@ -14,7 +14,7 @@ import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Stripe as https://docs.stripe.com/error-low-level describes it: saved answers, keys that expire, late completions. */
-final class FakeStripe extends Vendor {
+class FakeStripe extends Vendor {
     /** The fate of a request that Stripe begins to carry out. */
     enum Fate {
         DONE,
@@ -29,6 +29,7 @@ final class FakeStripe extends Vendor {
 
     private record Saved(String body, Answer answer, Instant at) {}
 
+    final List<ObjectNode> objects = new ArrayList<>();
     final Deque<Fate> fates = new ArrayDeque<>();
     /** The key of each request that was carried out, and not replayed. */
     final List<String> begun = new ArrayList<>();
@@ -42,10 +43,11 @@ final class FakeStripe extends Vendor {
     volatile boolean keyIsRevoked;
     volatile boolean customerIsDeleted;
     volatile @Nullable String card = "pm_1";
+    /** The charge of every payment; reading it fails while this is null. */
+    volatile @Nullable String charge;
 
     private final InstantSource clock;
     private final Map<String, Saved> saved = new HashMap<>();
-    private final List<ObjectNode> objects = new ArrayList<>();
     private final List<ObjectNode> undecided = new ArrayList<>();
 
     FakeStripe(InstantSource clock) {
@@ -96,7 +98,9 @@ final class FakeStripe extends Vendor {
             var customer = Json.object().put("id", "cus_1").put("deleted", customerIsDeleted);
             return Answer.ok(customer.put("default_source", card));
         } else if (path.startsWith("payment_intents/")) {
-            return Answer.ok(Json.object().put("currency", "eur"));
+            return Answer.ok(Json.object().put("currency", "eur").put("latest_charge", "ch_1"));
+        } else if (path.startsWith("charges/")) {
+            return charge instanceof String json ? Answer.ok(Json.parse(json)) : error(503, "api_error");
         }
         return listingsFail ? error(503, "api_error") : list(path, query);
     }
@@ -149,20 +153,20 @@ final class FakeStripe extends Vendor {
             (fate == Fate.DONE ? objects : undecided).add(object);
         }
         return switch (fate) {
-            case DONE -> Answer.ok(object);
+            case DONE -> Answer.ok(object.deepCopy());
             case FAILS -> error(500, "api_error");
             case DEPENDENCY_FAILS -> error(424, "api_error");
             case REFUSED -> error(400, "invalid_request_error");
         };
     }
 
-    private ObjectNode object(String path, Map<String, String> form) {
+    ObjectNode object(String path, Map<String, String> form) {
         var object = Json.object()
                 .put("id", "id_" + begun.size())
                 .put("object", path.substring(0, path.length() - 1))
                 .put("created", clock.instant().getEpochSecond())
                 .put("amount", Long.parseLong(form.getOrDefault("amount", "0")))
-                .put("currency", "eur")
+                .put("currency", form.getOrDefault("currency", "eur"))
                 .put("status", "succeeded");
         var metadata = object.putObject("metadata");
         form.forEach((name, value) -> {
@@ -180,6 +184,10 @@ final class FakeStripe extends Vendor {
         var all = objects.reversed().stream()
                 .filter(one -> path.equals(one.path("object").asText() + "s"))
                 .toList();
+        return page(path, all, query);
+    }
+
+    static Answer page(String path, List<ObjectNode> all, Map<String, String> query) {
         int from = all.stream()
                         .map(one -> one.path("id").asText())
                         .toList()

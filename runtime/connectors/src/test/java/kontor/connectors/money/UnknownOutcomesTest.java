@@ -97,6 +97,7 @@ class UnknownOutcomesTest {
                 case "NUMBERED" -> api.stripe.createPaymentIntent(new NewPaymentIntent(TEN, "eur", "cus_1", newId()));
                 case "REFUND" -> api.stripe.refund("pi_0", TEN);
                 case "TRANSFER" -> api.stripe.transfer(TEN, "acct_1");
+                case "SHARE" -> api.stripe.transfer(TEN, "acct_1", "pi_0");
                 case "ACCOUNT" -> api.stripe.createConnectedAccount("eve@example.com", "express");
                 case "ORDER" -> send($.Payment.process, ORDER);
                 default ->
@@ -251,6 +252,45 @@ class UnknownOutcomesTest {
         node.advance(hours(1));
 
         assertMadeOnce();
+    }
+
+    private void chargeOfKronorIs(String status, boolean isConverted) {
+        stripe.charge =
+                """
+                {"object":"charge","status":"%s","amount":10000,"currency":"sek","balance_transaction":%s}""".formatted(status, isConverted ? "{\"id\":\"txn_1\",\"amount\":900,\"currency\":\"eur\"}" : "null");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"succeeded, false, 2", "pending, true, 72"})
+    void aShareWaitsForItsPaymentWithoutUsingUpAttempts(String status, boolean isConverted, int hours) {
+        chargeOfKronorIs(status, isConverted);
+        spend("SHARE", null);
+        node.advance(hours(hours));
+        assertThat(stripe.begun).isEmpty();
+        assertThat(Objects.requireNonNull(run().error()).code()).isEqualTo("KON-4233");
+
+        stripe.charge = null;
+        retry();
+        chargeOfKronorIs("succeeded", true);
+        startAfter(minutes(1));
+        node.advance(minutes(1));
+
+        assertMadeOnce();
+        assertThat(stripe.objects.getFirst().toString()).contains("\"amount\":90,\"currency\":\"eur\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failed, 1, has failed", "pending, 31, after 30 days"})
+    void aShareOfADebitThatNeverArrivesFailsItsRun(String status, int days, String reason) {
+        chargeOfKronorIs("pending", true);
+        spend("SHARE", null);
+        chargeOfKronorIs(status, true);
+        startAfter(days(days));
+        node.advance(hours(1));
+
+        assertThat(run().state()).isEqualTo(RunState.FAILED);
+        assertThat(Objects.requireNonNull(run().error()).detail()).contains(reason);
+        assertThat(stripe.begun).isEmpty();
     }
 
     @Test

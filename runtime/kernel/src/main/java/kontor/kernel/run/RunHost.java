@@ -252,7 +252,7 @@ public interface RunHost {
             }
         }
 
-        /** A step with its own retry policy has failed. The run is retried after the pause, whatever its rule's policy is. */
+        /** A step with its own retry policy has failed, or a call has to wait. The run is retried after the pause, whatever its rule's policy is. */
         record Postponed(
                 String code,
                 String detail,

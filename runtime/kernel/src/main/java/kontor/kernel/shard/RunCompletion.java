@@ -90,8 +90,13 @@ final class RunCompletion {
                 failed(loaded, new Refused(code, detail).at(trace), now, out);
             case End.Threw(var code, var detail, var trace) ->
                 threw(loaded, new Refused(code, detail).at(trace), now, out);
-            case End.Postponed(var code, var detail, var pause, var trace) ->
+            case End.Postponed(var code, var detail, var pause, var trace) -> {
+                // However long a call has waited, a failure after it gets all of the rule's attempts.
+                if (Code.CALL_POSTPONED.is(code)) {
+                    loaded.run = loaded.run.starting(0, loaded.run.fingerprint());
+                }
                 retry(loaded, new Refused(code, detail).at(trace), pause, now, out);
+            }
             case End.Blocked(var code, var detail) -> runs.block(loaded, new Refused(code, detail), now.clock(), out);
             case End.Undone(var error) -> end(loaded, failOrRefuse(loaded, error), error, null, now, out);
             case End.Unreachable(var detail) -> {

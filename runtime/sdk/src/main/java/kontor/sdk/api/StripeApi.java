@@ -229,7 +229,8 @@ public final class StripeApi {
 
     /**
      * Transfers part of a payment, in the payment's currency, to a connected account. If Stripe has converted the payment, the part is
-     * converted at the same rate and rounded down. This works immediately, although the payment's money only becomes available days later.
+     * converted at the same rate and rounded down. The run waits until Stripe has settled the payment: up to an hour for a card,
+     * and days for a bank debit.
      */
     public Transfer transfer(BigDecimal amount, String destination, String paymentIntent) {
         // The recorded request has to stay as waiting runs have it, so the connector learns the rest from a hint.

@@ -31,6 +31,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.model.Translation;
+import kontor.kernel.port.Connector;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Outgoing;
@@ -517,6 +518,9 @@ public final class Steps {
                 journal.finish(new End.Threw(e.code(), String.valueOf(e.getMessage())));
             }
             return new Refused(e.code(), String.valueOf(e.getMessage()));
+        } catch (Connector.NotYet e) {
+            journal.finish(new End.Postponed(Code.CALL_POSTPONED.id(), String.valueOf(e.getMessage()), e.pause()));
+            throw new IllegalStateException("a finished run continued");
         } catch (Exception e) {
             journal.finish(new End.Threw(
                     Code.CALL_FAILED.id(),
