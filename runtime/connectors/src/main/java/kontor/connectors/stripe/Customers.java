@@ -163,8 +163,7 @@ final class Customers {
                             .build())
                     .getData()) {
                 if (meant.test(one)) {
-                    // Search may return a customer as of a minute ago, before a card was added.
-                    all.addAll(paymentMethod(one) == null ? retrieved(one.getId()) : List.of(one));
+                    all.addAll(current(one));
                 }
             }
         } catch (InvalidRequestException e) {
@@ -172,6 +171,18 @@ final class Customers {
             return List.of();
         }
         return all;
+    }
+
+    // Search may return a customer as of a minute ago, before a card was added or replaced.
+    private List<Customer> current(Customer searched) throws StripeException {
+        try {
+            return retrieved(searched.getId());
+        } catch (StripeException e) {
+            if (StripeErrors.isUnreadable(e)) {
+                return List.of(searched);
+            }
+            throw e;
+        }
     }
 
     // Search finds a new customer after a minute, or an hour during an incident; a listing shows it immediately.

@@ -152,7 +152,7 @@ final class Payments {
                 DECLINED,
                 request.amount(),
                 request.customer(),
-                errors.mask(error == null ? e.getMessage() : error.getMessage()),
+                error == null ? errors.mask(e.getMessage()) : errors.reason(error),
                 StripeErrors.declineCode(error));
     }
 

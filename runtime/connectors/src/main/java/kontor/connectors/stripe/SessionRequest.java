@@ -4,6 +4,7 @@ import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.AdaptivePricing;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.LineItem.PriceData;
+import com.stripe.param.checkout.SessionCreateParams.ManagedPayments;
 import com.stripe.param.checkout.SessionCreateParams.Mode;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionCreateParams.SetupIntentData;
@@ -30,6 +31,8 @@ final class SessionRequest {
                 .setSuccessUrl(wanted.url() + StripeCheckout.RETURNED)
                 .setCancelUrl(wanted.page().returnUrl())
                 .setExpiresAt(expiry(wanted.expires(), now))
+                // New accounts have this on by default. It makes Stripe the seller, which adds its own tax.
+                .setManagedPayments(ManagedPayments.builder().setEnabled(false).build())
                 .putAllMetadata(metadata);
         if (wanted.amount() == null) {
             return params.setMode(Mode.SETUP)

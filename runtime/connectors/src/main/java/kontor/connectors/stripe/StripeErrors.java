@@ -106,13 +106,24 @@ final class StripeErrors {
         if (error == null) {
             return null;
         }
-        var code = error.getDeclineCode() == null ? error.getCode() : error.getDeclineCode();
-        return code != null && NOT_AUTHENTICATED.contains(code) ? "authentication_required" : code;
+        if (isNotAuthenticated(error)) {
+            return "authentication_required";
+        }
+        return error.getDeclineCode() == null ? error.getCode() : error.getDeclineCode();
+    }
+
+    private static boolean isNotAuthenticated(StripeError error) {
+        return NOT_AUTHENTICATED.contains(String.valueOf(error.getDeclineCode()))
+                || NOT_AUTHENTICATED.contains(String.valueOf(error.getCode()));
     }
 
     @Nullable
     String reason(@Nullable StripeError error) {
-        return error == null ? null : mask(error.getMessage());
+        if (error == null) {
+            return null;
+        }
+        // Stripe's text for this decline is addressed to programmers.
+        return isNotAuthenticated(error) ? "The bank asks for authentication." : mask(error.getMessage());
     }
 
     /** Returns the refusal to throw, or throws an {@link IOException} if the failure may be transient. */

@@ -247,7 +247,12 @@ class StripeConnectorTest {
 
         assertThat(declined)
                 .isEqualTo(new PaymentIntent(
-                        "pi_2", "declined", new BigDecimal("29.90"), "cus_1", "Your card has insufficient funds."));
+                        "pi_2",
+                        "declined",
+                        new BigDecimal("29.90"),
+                        "cus_1",
+                        "Your card has insufficient funds.",
+                        "insufficient_funds"));
     }
 
     @Test
