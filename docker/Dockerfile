@@ -43,7 +43,7 @@ LABEL org.opencontainers.image.title="Kontor" \
 RUN groupadd --gid 10001 kontor \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/kontor --no-create-home --shell /usr/sbin/nologin kontor \
     && install -d -o 10001 -g 10001 -m 0750 /var/lib/kontor \
-    && install -d -o 10001 -g 10001 -m 0700 /var/lib/kontor-keys /var/lib/kontor-backup /var/lib/kontor-files \
+    && install -d -o 10001 -g 10001 -m 0700 /var/lib/kontor-keys /var/lib/kontor-backup /var/lib/kontor-files /var/lib/kontor-sandbox \
     && install -d /opt/kontor/businesses /opt/kontor/cache
 COPY --from=build /out/kontor/jre /opt/kontor/jre
 COPY --from=build /out/kontor/lib /opt/kontor/lib

@@ -43,6 +43,8 @@ x-environment: &environment
   KONTOR_PERSONAL_MASTER_KEY: ${KONTOR_PERSONAL_MASTER_KEY:?set it to a secret of 32 characters or more}
   # Uploaded and generated files, in a volume that the nodes and the backup share.
   KONTOR_FILES_PLACE: /var/lib/kontor-files
+  # In development, the nodes simulate one Stripe account.
+  KONTOR_STRIPE_SANDBOX_FOLDER: /var/lib/kontor-sandbox
   # A volume of this machine. To outlive its disk, name s3://BUCKET/PATH and set the variables below.
   KONTOR_BACKUP_TO: ${KONTOR_BACKUP_TO:-/var/lib/kontor-backup}
   KONTOR_BACKUP_S3_ENDPOINT: ${KONTOR_BACKUP_S3_ENDPOINT:-}
@@ -81,7 +83,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-1
-    volumes: ["kontor-1:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-1:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup", "sandbox:/var/lib/kontor-sandbox"]
 
   kontor-2:
     <<: *node
@@ -89,7 +91,7 @@ services:
     environment:
       <<: *environment
       KONTOR_CLUSTER_HOST: kontor-2
-    volumes: ["kontor-2:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup"]
+    volumes: ["kontor-2:/var/lib/kontor", "files:/var/lib/kontor-files", "backup:/var/lib/kontor-backup", "sandbox:/var/lib/kontor-sandbox"]
 
   # Backs up the running cluster once an hour, and a minute after a failure.
   backup:
@@ -126,3 +128,4 @@ volumes:
   files:
   backup:
   backup-work:
+  sandbox:

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.JwtVerifier;
 import kontor.ingress.access.Keys;
@@ -30,6 +31,7 @@ import kontor.ingress.routes.entities.DecisionRoutes;
 import kontor.ingress.routes.entities.FileRoutes;
 import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
+import kontor.ingress.routes.entities.SandboxRoute;
 import kontor.ingress.routes.entities.SearchRoutes;
 import kontor.ingress.routes.entities.TransactionRoutes;
 import kontor.ingress.routes.entities.VerbRoutes;
@@ -97,6 +99,7 @@ public final class Ingress implements AutoCloseable {
     private final Function<Deployed, Router> routers;
     private final IdempotentReplies replies = new IdempotentReplies();
     private final LargeWebhooks largeWebhooks = new LargeWebhooks();
+    private final SandboxRoute sandbox = new SandboxRoute();
     private final ApiTokens tokens;
     private final Authenticator authenticator;
     private final AnonymousLimit anonymous;
@@ -175,6 +178,12 @@ public final class Ingress implements AutoCloseable {
     /** Serves another release. Connections and streams stay open. */
     public void serve(Deployed next) {
         handler.route(routers.apply(next));
+    }
+
+    /** Serves the payment page of a development node. */
+    @ApiStatus.Internal
+    public void serveSandbox(SandboxRoute.Pages pages) {
+        sandbox.serve(pages);
     }
 
     /** Shows the problems of the last edit in the console; an empty list clears them. */
@@ -344,7 +353,8 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());
         routes.forEach(route -> metrics.expect(route.pattern()));
-        return routes;
+        // It is no part of the API, so the routes that describe the API do not get it.
+        return Stream.concat(routes.stream(), Stream.of(sandbox.route())).toList();
     }
 
     /** Returns the port that the server listens on. */

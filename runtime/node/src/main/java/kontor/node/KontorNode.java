@@ -168,6 +168,7 @@ public final class KontorNode implements AutoCloseable {
                     parts.keys(),
                     signatures);
             parts.links().listening(ingress.port());
+            parts.vendors().connect(ingress, pekko.gateway(), deployments.live()::get);
             parts.links().check(deployed);
             deployments.listen(deployed, parts.webhooks().before(ingress::serve).andThen(parts.links()::check));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());

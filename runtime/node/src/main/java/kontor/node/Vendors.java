@@ -1,10 +1,12 @@
 package kontor.node;
 
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import kontor.connectors.fetch.FetchConnector;
 import kontor.connectors.fetch.FetchSettings;
 import kontor.connectors.sandbox.Sandbox;
@@ -12,7 +14,11 @@ import kontor.connectors.shippo.ShippoConnector;
 import kontor.connectors.shippo.ShippoSettings;
 import kontor.connectors.stripe.StripeConnector;
 import kontor.connectors.stripe.StripeSettings;
+import kontor.ingress.Ingress;
+import kontor.ingress.routes.entities.SandboxRoute;
+import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
+import kontor.kernel.port.Gateway;
 import kontor.node.config.ConnectorSettings;
 import kontor.node.config.NodeConfig;
 import kontor.sdk.KontorException;
@@ -29,14 +35,18 @@ final class Vendors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Vendors.class);
     private static final String SUPPLIER = "https://supplier.example/";
     private static final String IN_SANDBOX = "sandbox:/";
+    private static final String FOLDER = "stripe.sandbox-folder";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<Connector> connectors;
     private final @Nullable Sandbox sandbox;
+    private final boolean playsStripe;
+    private volatile @Nullable SandboxWebhooks webhooks;
 
-    private Vendors(List<Connector> connectors, @Nullable Sandbox sandbox) {
+    private Vendors(List<Connector> connectors, @Nullable Sandbox sandbox, boolean playsStripe) {
         this.connectors = connectors;
         this.sandbox = sandbox;
+        this.playsStripe = playsStripe;
     }
 
     /** Opens a node's connectors. Refused with KON-1001 if their settings are invalid. */
@@ -52,15 +62,22 @@ final class Vendors implements AutoCloseable {
                             new StripeConnector(settings.stripe(), links::address),
                             new ShippoConnector(settings.shippo()),
                             new FetchConnector(rewriting(settings.fetch(), null))),
-                    null);
+                    null,
+                    false);
         }
-        var sandbox = Sandbox.start(Clock.systemUTC());
+        var sandbox = Sandbox.start(Clock.systemUTC(), folder(config), () -> links.address() + SandboxRoute.PATH);
         try {
-            return new Vendors(connectors(settings, sandbox, links), sandbox);
+            return new Vendors(connectors(settings, sandbox, links), sandbox, settings.stripe() == null);
         } catch (RuntimeException e) {
             sandbox.close();
             throw e;
         }
+    }
+
+    private static Path folder(NodeConfig config) {
+        return config.source().textOrNull(FOLDER) == null
+                ? config.data().resolve("sandbox")
+                : config.source().path(FOLDER);
     }
 
     private static List<Connector> connectors(ConnectorSettings settings, Sandbox sandbox, NodeLinks links) {
@@ -113,8 +130,22 @@ final class Vendors implements AutoCloseable {
         return connectors;
     }
 
+    /** Lets the node serve the sandbox's payment page and receive its events, unless it uses Stripe itself. */
+    void connect(Ingress ingress, Gateway gateway, Supplier<Model> model) {
+        if (playsStripe && sandbox instanceof Sandbox playing) {
+            ingress.serveSandbox((method, session, form) -> {
+                var page = playing.page(method, session, form);
+                return SandboxRoute.reply(page.status(), page.type(), page.body());
+            });
+            webhooks = new SandboxWebhooks(playing, gateway, model);
+        }
+    }
+
     @Override
     public void close() {
+        if (webhooks instanceof SandboxWebhooks delivering) {
+            delivering.close();
+        }
         if (sandbox != null) {
             sandbox.close();
         }

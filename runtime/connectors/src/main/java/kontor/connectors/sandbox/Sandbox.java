@@ -1,42 +1,60 @@
 package kontor.connectors.sandbox;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kontor.kernel.model.Json;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP server on the loopback address that imitates Stripe, Shippo and a supplier, as far as the connectors use them. It
- * stores nothing on disk: generated values are derived from the idempotency key, so a restart changes no id.
+ * An HTTP server on the loopback address that imitates Stripe, Shippo and a supplier, as far as the connectors use them. Its
+ * generated values are derived from the idempotency key, so a restart changes no id.
  */
 public final class Sandbox implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final StripeSandbox stripe;
 
-    private Sandbox(HttpServer server, Clock clock) {
+    private Sandbox(HttpServer server, Clock clock, @Nullable Path folder, @Nullable Supplier<String> pages) {
         this.server = server;
- stripe = new StripeSandbox(clock, null, () -> url() + "checkout/");
+        stripe = new StripeSandbox(clock, new SandboxFolder(folder), pages == null ? () -> url() + "checkout/" : pages);
         var shippo = new ShippoSandbox(url() + "shippo/", clock);
         var supplier = new SupplierSandbox();
         serve("/stripe/", stripe::answer);
         serve("/checkout/", stripe::page);
-serve("/shippo/", shippo::answer);
+        serve("/shippo/", shippo::answer);
         serve("/supplier/", supplier::answer);
         server.setExecutor(threads);
         server.start();
     }
 
-    /** Starts it on a free port. */
+    /** Starts it on a free port. It stores nothing on disk. */
     public static Sandbox start(Clock clock) {
+        return start(clock, null, null);
+    }
+
+    /**
+     * Starts the sandbox of a node.
+     *
+     * @param folder keeps Checkout sessions, debits and saved payment methods
+     * @param pages the URL before a session's id at which the node serves {@link #page}; null for the sandbox's own port
+     */
+    @ApiStatus.Internal
+    public static Sandbox start(Clock clock, @Nullable Path folder, @Nullable Supplier<String> pages) {
         try {
             var loopback = InetAddress.getLoopbackAddress();
-            return new Sandbox(HttpServer.create(new InetSocketAddress(loopback, 0), 0), clock);
+            return new Sandbox(HttpServer.create(new InetSocketAddress(loopback, 0), 0), clock, folder, pages);
         } catch (IOException e) {
             throw new UncheckedIOException("the sandbox cannot listen on the loopback address", e);
         }
@@ -89,6 +107,18 @@ serve("/shippo/", shippo::answer);
     /** Returns the number of distinct payments taken since the start. */
     public int payments() {
         return stripe.payments();
+    }
+
+    /** Answers a request for the payment page of a Checkout session. */
+    @ApiStatus.Internal
+    public SandboxResponse page(String method, String session, String form) {
+        return answer(stripe::page, new SandboxRequest(method, session, Map.of(), form, null, null));
+    }
+
+    /** Hands over Stripe's events that are due. If the receiver throws, the event stays due. */
+    @ApiStatus.Internal
+    public void deliverEvents(Consumer<JsonNode> receiver) {
+        stripe.deliverEvents(receiver);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A response of the sandbox.
@@ -13,9 +14,19 @@ import kontor.kernel.model.Json;
  * @param status the HTTP status
  * @param type the content type
  * @param body the text, which for a redirect is its target
+ * @param isReplayed whether it repeats the answer to an earlier request
  */
-record SandboxResponse(int status, String type, String body) {
+@ApiStatus.Internal
+public record SandboxResponse(int status, String type, String body, boolean isReplayed) {
     private static final int SEE_OTHER = 303;
+
+    SandboxResponse(int status, String type, String body) {
+        this(status, type, body, false);
+    }
+
+    SandboxResponse replayed() {
+        return new SandboxResponse(status, type, body, true);
+    }
 
     static SandboxResponse redirect(String url) {
         return new SandboxResponse(SEE_OTHER, "text/plain; charset=utf-8", url);
@@ -33,6 +44,9 @@ record SandboxResponse(int status, String type, String body) {
         var bytes = body.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", type);
         exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        if (isReplayed) {
+            exchange.getResponseHeaders().set("Idempotent-Replayed", "true");
+        }
         if (status == SEE_OTHER) {
             exchange.getResponseHeaders().set("Location", body);
         }

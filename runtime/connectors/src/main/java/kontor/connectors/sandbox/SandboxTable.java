@@ -1,9 +1,9 @@
 package kontor.connectors.sandbox;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Objects;
@@ -11,41 +11,47 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kontor.files.AtomicFiles;
 import kontor.kernel.model.Json;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one kind that were written last. With a folder, each is also a file, and so survives a restart. */
 final class SandboxTable<T> {
     static final int MAX_ROWS = 10_000;
     private static final String SUFFIX = ".json";
+    /** A file that grows by one byte with each write, so its size shows whether another node has written. */
+    private static final String WRITES = "writes";
 
     private final LinkedHashMap<String, T> rows = new LinkedHashMap<>();
     private final @Nullable Path folder;
+    private final Class<T> type;
+    private long writes;
 
-    SandboxTable(@Nullable Path parent, String name, Class<T> type) {
-        folder = parent == null ? null : parent.resolve(name);
-        if (folder == null || !Files.isDirectory(folder)) {
+    SandboxTable(@Nullable Path folder, Class<T> type) {
+        this.folder = folder;
+        this.type = type;
+    }
+
+    void refresh() {
+        long found = folder == null ? 0 : folder.resolve(WRITES).toFile().length();
+        if (folder == null || found == writes) {
             return;
         }
-        try (var files = Files.list(folder)) {
+        rows.clear();
+        try (var files = found == 0 ? Stream.<Path>empty() : Files.list(folder)) {
             for (var file : files.filter(one -> one.toString().endsWith(SUFFIX))
                     .sorted(Comparator.comparingLong(one -> one.toFile().lastModified()))
                     .toList()) {
                 var row = Json.as(Json.parse(Files.readAllBytes(file)), type);
-                rows.put(file.toFile().getName().replace(SUFFIX, ""), Objects.requireNonNull(row));
+                rows.put(file.toFile().getName(), Objects.requireNonNull(row));
             }
         } catch (IOException | RuntimeException e) {
-            throw new KontorException(
-                    Code.SANDBOX_UNREADABLE,
-                    "the sandbox cannot read " + folder + ": " + e.getMessage() + "; delete " + parent
-                            + " to start without its simulated customers and payments",
-                    e);
+            writes = -1;
+            throw SandboxFolder.unusable(folder, e);
         }
+        writes = found;
     }
 
     Optional<T> find(String id) {
-        return Optional.ofNullable(rows.get(key(id)));
+        return Optional.ofNullable(rows.get(fileName(id)));
     }
 
     /** Returns the records, beginning with the one that was written last. */
@@ -54,25 +60,40 @@ final class SandboxTable<T> {
     }
 
     void put(String id, T row) {
+        write(fileName(id), file -> AtomicFiles.replace(file, part -> Files.write(part, Json.bytes(Json.of(row)))));
+        rows.putLast(fileName(id), row);
+        while (rows.size() > MAX_ROWS) {
+            write(rows.pollFirstEntry().getKey(), Files::deleteIfExists);
+        }
+    }
+
+    /** Returns whether there was such a record. */
+    boolean remove(String id) {
+        write(fileName(id), Files::deleteIfExists);
+        return rows.remove(fileName(id)) != null;
+    }
+
+    private void write(String name, AtomicFiles.Content<IOException> change) {
+        if (folder == null) {
+            return;
+        }
         try {
-            if (folder != null) {
-                Files.createDirectories(folder);
-                AtomicFiles.replace(folder.resolve(key(id) + SUFFIX), part -> Files.write(part, Json.bytes(Json.of(row))));
-            }
-            rows.putLast(key(id), row);
-            while (rows.size() > MAX_ROWS) {
-                var oldest = rows.pollFirstEntry().getKey();
-                if (folder != null) {
-                    Files.deleteIfExists(folder.resolve(oldest + SUFFIX));
-                }
-            }
+            Files.createDirectories(folder);
+            Files.write(
+                    folder.resolve(WRITES),
+                    new byte[1],
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND,
+                    StandardOpenOption.SYNC);
+            change.writeTo(folder.resolve(name));
+            writes++;
         } catch (IOException e) {
-            throw new UncheckedIOException("the sandbox cannot write to " + folder + ": " + e, e);
+            throw SandboxFolder.unusable(folder, e);
         }
     }
 
     // An id may be any text, which is no safe name for a file.
-    private static String key(String id) {
-        return SandboxResponse.name(id);
+    private static String fileName(String id) {
+        return SandboxResponse.name(id) + SUFFIX;
     }
 }

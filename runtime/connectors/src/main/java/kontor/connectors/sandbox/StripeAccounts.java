@@ -1,6 +1,7 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import kontor.kernel.model.Json;
@@ -16,8 +17,11 @@ final class StripeAccounts {
             throw StripeRefusal.missing("destination", destination);
         }
         long amount = Long.parseLong(form.getOrDefault("amount", "0"));
-        if (payments.find(form.getOrDefault("source_transaction", "")).filter(source -> amount > source.amount()).isPresent()) {
-            throw StripeRefusal.invalid("amount", "Transfers using this transaction as a source must not exceed the source amount.");
+        if (payments.find(form.getOrDefault("source_transaction", ""))
+                .filter(source -> amount > source.amount())
+                .isPresent()) {
+            throw StripeRefusal.invalid(
+                    "amount", "Transfers using this transaction as a source must not exceed the source amount.");
         }
         return object("transfer", "tr_sandbox_" + SandboxResponse.name("transfer", String.valueOf(request.key())))
                 .put("amount", amount)
@@ -28,14 +32,16 @@ final class StripeAccounts {
     // As on a new platform, accounts are created only through the second version, and the first one reports on them.
     static ObjectNode answer(SandboxRequest request) {
         if (request.is("POST", "v1/accounts") || request.is("POST", "v1/account_links")) {
-            throw List.of("custom", "express", "standard").contains(request.form().getOrDefault("type", "standard"))
+            throw List.of("custom", "express", "standard")
+                                    .contains(request.form().getOrDefault("type", "standard"))
                             || request.form().containsKey("account")
                     ? StripeRefusal.of(400, "Accounts v1 is not enabled on this platform.")
                     : StripeRefusal.invalid("type", "Invalid type: must be one of custom, express, or standard");
         } else if (request.is("POST", "v2/core/accounts")) {
             return account("acct_sandbox" + SandboxResponse.name("account", String.valueOf(request.key())));
         } else if (request.is("POST", "v2/core/account_links")) {
-            return link(request.json().at("/use_case/account_onboarding/return_url").asText());
+            return link(
+                    request.json().at("/use_case/account_onboarding/return_url").asText());
         } else if (request.is("GET", "v1/account")) {
             return object("account", "acct_sandbox").put("country", "DE");
         } else if (request.after("v1/accounts/") instanceof String id) {
@@ -61,6 +67,9 @@ final class StripeAccounts {
         if (back.isEmpty()) {
             throw StripeRefusal.required("return_url");
         }
-        return Json.object().put("object", "v2.core.account_link").put("url", back).put("expires_at", "2100-01-01T00:00:00.000Z");
+        return Json.object()
+                .put("object", "v2.core.account_link")
+                .put("url", back)
+                .put("expires_at", "2100-01-01T00:00:00.000Z");
     }
 }

@@ -1,6 +1,7 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import kontor.connectors.sandbox.StripeMethod.Failure;
@@ -14,8 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param failure shows at once for a card, and on settlement for a debit
  */
 record StripeAttempt(
-        String id, @Nullable String customer, long amount, String currency, String method, long created,
-        @Nullable Failure failure, boolean disputed) {
+        String id,
+        @Nullable String customer,
+        long amount,
+        String currency,
+        String method,
+        long created,
+        @Nullable Failure failure,
+        boolean disputed) {
     private static final Duration DEBIT_TAKES = Duration.ofMinutes(1);
 
     StripeMethod kind() {
@@ -31,7 +38,11 @@ record StripeAttempt(
     }
 
     boolean isPending(long now) {
-        return debits() && now < created + DEBIT_TAKES.toSeconds();
+        return debits() && now < settles();
+    }
+
+    long settles() {
+        return created + DEBIT_TAKES.toSeconds();
     }
 
     boolean hasSucceeded(long now) {
@@ -39,16 +50,21 @@ record StripeAttempt(
     }
 
     ObjectNode intent(long now) {
-        var json = object(amount == 0 ? "setup_intent" : "payment_intent", id).put("created", created).put("customer", customer);
+        var json = object(amount == 0 ? "setup_intent" : "payment_intent", id)
+                .put("created", created)
+                .put("customer", customer);
         json.putArray("payment_method_types").add(kind().type());
         if (failure == null || isPending(now)) {
             json.put("status", isPending(now) ? "processing" : "succeeded").put("payment_method", method);
         } else {
-            json.put("status", "requires_payment_method").set(amount == 0 ? "last_setup_error" : "last_payment_error", failure.json());
+            json.put("status", "requires_payment_method")
+                    .set(amount == 0 ? "last_setup_error" : "last_payment_error", failure.json());
         }
         return amount == 0
                 ? json.put("usage", "off_session")
-                : withAmount(json).put("amount_received", hasSucceeded(now) ? amount : 0).put("latest_charge", idOf("ch"));
+                : withAmount(json)
+                        .put("amount_received", hasSucceeded(now) ? amount : 0)
+                        .put("latest_charge", idOf("ch"));
     }
 
     ObjectNode charge(long now, long refunded) {

@@ -1,8 +1,8 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,8 @@ final class StripeCustomers {
     private static final String DEFAULT = "invoice_settings[default_payment_method]";
     private static final Pattern QUERY = Pattern.compile("(?s)(?:metadata\\['kontor']|email):'(.*)'");
     // Generated ids contain "3ds" by chance, so it must be a word of its own.
-    private static final Pattern MARK = Pattern.compile("decline|stranger|expired.card|sepa.debit|sepa.fails|(?<![a-z0-9])3ds(?![a-z0-9])");
+    private static final Pattern MARK =
+            Pattern.compile("decline|stranger|expired.card|sepa.debit|sepa.fails|(?<![a-z0-9])3ds(?![a-z0-9])");
 
     /** A customer's default payment method. */
     record Customer(@Nullable String method, long created) {}
@@ -27,8 +28,8 @@ final class StripeCustomers {
     private final SandboxTable<Customer> changed;
     private final StripeSessions sessions;
 
-    StripeCustomers(@Nullable Path folder, StripeSessions sessions) {
-        this.changed = new SandboxTable<>(folder, "customers", Customer.class);
+    StripeCustomers(SandboxFolder folder, StripeSessions sessions) {
+        this.changed = folder.table("customers", Customer.class);
         this.sessions = sessions;
     }
 
@@ -44,27 +45,31 @@ final class StripeCustomers {
             case "decline" -> "declined";
             default -> mark + "_";
         };
-        return "cus_sandbox_" + prefix + SandboxResponse.name(name.contains("@") ? name.toLowerCase(Locale.ROOT) : name);
+        return "cus_sandbox_" + prefix
+                + SandboxResponse.name(name.contains("@") ? name.toLowerCase(Locale.ROOT) : name);
     }
 
     private static Optional<StripeMethod> firstMethod(String id) {
-        return Optional.ofNullable(switch (mark(id)) {
-            case STRANGER -> null;
-            case "decline" -> StripeMethod.DECLINED_CARD;
-            case "3ds" -> StripeMethod.SECURE_CARD;
-            case "expired_card" -> StripeMethod.EXPIRED_CARD;
-            case "sepa_debit" -> StripeMethod.DEBIT;
-            case "sepa_fails" -> StripeMethod.FAILING_DEBIT;
-            default -> StripeMethod.CARD;
-        });
+        return Optional.ofNullable(
+                switch (mark(id)) {
+                    case STRANGER -> null;
+                    case "decline" -> StripeMethod.DECLINED_CARD;
+                    case "3ds" -> StripeMethod.SECURE_CARD;
+                    case "expired_card" -> StripeMethod.EXPIRED_CARD;
+                    case "sepa_debit" -> StripeMethod.DEBIT;
+                    case "sepa_fails" -> StripeMethod.FAILING_DEBIT;
+                    default -> StripeMethod.CARD;
+                });
     }
 
     Optional<ObjectNode> find(String id) {
-        return changed.find(id).or(() -> firstMethod(id).map(first -> new Customer(first.id, 0))).map(customer -> {
-            var json = object("customer", id).put("created", customer.created());
-            json.putObject("invoice_settings").put("default_payment_method", customer.method());
-            return json;
-        });
+        return changed.find(id)
+                .or(() -> firstMethod(id).map(first -> new Customer(first.id, 0)))
+                .map(customer -> {
+                    var json = object("customer", id).put("created", customer.created());
+                    json.putObject("invoice_settings").put("default_payment_method", customer.method());
+                    return json;
+                });
     }
 
     private ObjectNode get(String id) {
@@ -95,7 +100,8 @@ final class StripeCustomers {
 
     ObjectNode create(SandboxRequest request, long now) {
         var form = request.form();
-        var name = StripeJson.metadata(form, "metadata").getOrDefault("kontor", form.getOrDefault("email", String.valueOf(request.key())));
+        var name = StripeJson.metadata(form, "metadata")
+                .getOrDefault("kontor", form.getOrDefault("email", String.valueOf(request.key())));
         var id = id(name);
         if (changed.find(id).isEmpty()) {
             changed.put(id, new Customer(null, now));
@@ -108,7 +114,10 @@ final class StripeCustomers {
         var method = form.get(DEFAULT);
         if (method != null) {
             if (methods(id).noneMatch(one -> one.path("id").asText().equals(method))) {
-                throw StripeRefusal.invalid(DEFAULT, "The customer does not have a payment method with the ID " + method + ". The payment method must be attached to the customer.");
+                throw StripeRefusal.invalid(
+                        DEFAULT,
+                        "The customer does not have a payment method with the ID " + method
+                                + ". The payment method must be attached to the customer.");
             }
             changed.put(id, new Customer(method, created));
         }

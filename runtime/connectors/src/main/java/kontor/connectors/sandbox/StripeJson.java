@@ -24,12 +24,16 @@ final class StripeJson {
         var query = request.query();
         var after = query.get("starting_after");
         int limit = Math.clamp(Long.parseLong(query.getOrDefault("limit", "10")), 1, 100);
-        var found = objects.filter(one -> query.entrySet().stream().allMatch(by -> passes(one, by.getKey(), by.getValue())))
+        var found = objects.filter(
+                        one -> query.entrySet().stream().allMatch(by -> passes(one, by.getKey(), by.getValue())))
                 .sorted(Comparator.comparingLong(one -> -one.path("created").asLong()))
                 .dropWhile(one -> after != null && !after.equals(one.path("id").asText()))
                 .skip(after == null ? 0 : 1)
                 .toList();
-        var page = Json.object().put("object", "list").put("url", "/" + request.path()).put("has_more", found.size() > limit);
+        var page = Json.object()
+                .put("object", "list")
+                .put("url", "/" + request.path())
+                .put("has_more", found.size() > limit);
         found.stream().limit(limit).forEach(page.putArray("data")::add);
         return page;
     }
@@ -37,7 +41,8 @@ final class StripeJson {
     private static boolean passes(ObjectNode one, String filter, String value) {
         long created = one.path("created").asLong();
         return switch (filter) {
-            case "customer", "status", "payment_intent", "charge", "type" -> one.path(filter).asText().equals(value);
+            case "customer", "status", "payment_intent", "charge", "type" ->
+                one.path(filter).asText().equals(value);
             case "created[gte]" -> created >= Long.parseLong(value);
             case "created[gt]" -> created > Long.parseLong(value);
             case "created[lte]" -> created <= Long.parseLong(value);
@@ -53,8 +58,12 @@ final class StripeJson {
             if (name.startsWith(parameter + "[")) {
                 var key = name.substring(parameter.length() + 1, name.length() - 1);
                 metadata.put(key, value);
-                if (metadata.size() > MAX_KEYS || key.length() > MAX_KEY || value.codePoints().count() > MAX_VALUE) {
-                    throw StripeRefusal.invalid(parameter, "Metadata can have up to 50 keys of 40 characters, with values of 500 characters.");
+                if (metadata.size() > MAX_KEYS
+                        || key.length() > MAX_KEY
+                        || value.codePoints().count() > MAX_VALUE) {
+                    throw StripeRefusal.invalid(
+                            parameter,
+                            "Metadata can have up to 50 keys of 40 characters, with values of 500 characters.");
                 }
             }
         });

@@ -1,6 +1,7 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Arrays;
 import java.util.Optional;
@@ -25,7 +26,9 @@ enum StripeMethod {
     }
 
     static Optional<StripeMethod> of(String id) {
-        return Arrays.stream(values()).filter(kind -> (id + "_").startsWith(kind.id + "_")).findFirst();
+        return Arrays.stream(values())
+                .filter(kind -> (id + "_").startsWith(kind.id + "_"))
+                .findFirst();
     }
 
     boolean isDebit() {
@@ -41,19 +44,33 @@ enum StripeMethod {
     Failure failure() {
         return switch (this) {
             case CARD, DEBIT -> null;
-            case SECURE_CARD -> new Failure("authentication_required", "authentication_required", "Your card was declined. This transaction requires authentication.");
+            case SECURE_CARD ->
+                new Failure(
+                        "authentication_required",
+                        "authentication_required",
+                        "Your card was declined. This transaction requires authentication.");
             case DECLINED_CARD -> new Failure("card_declined", "generic_decline", "Your card was declined.");
             case EXPIRED_CARD -> new Failure("expired_card", "expired_card", "Your card has expired.");
-            case FAILING_DEBIT -> new Failure("insufficient_funds", "insufficient_funds", "The customer's account has insufficient funds to cover this payment.");
+            case FAILING_DEBIT ->
+                new Failure(
+                        "insufficient_funds",
+                        "insufficient_funds",
+                        "The customer's account has insufficient funds to cover this payment.");
         };
     }
 
     ObjectNode json(String methodId, @Nullable String customer, long created) {
-        var json = object("payment_method", methodId).put("type", type()).put("customer", customer).put("created", created);
+        var json = object("payment_method", methodId)
+                .put("type", type())
+                .put("customer", customer)
+                .put("created", created);
         json.putObject("billing_details");
         var details = json.putObject(type()).put("last4", last4);
         if (!isDebit()) {
-            details.put("brand", "visa").put("funding", "credit").put("exp_month", 12).put("exp_year", 2099);
+            details.put("brand", "visa")
+                    .put("funding", "credit")
+                    .put("exp_month", 12)
+                    .put("exp_year", 2099);
         }
         return json;
     }
@@ -62,7 +79,9 @@ enum StripeMethod {
     record Failure(String code, @Nullable String declineCode, String message) {
         ObjectNode json() {
             var json = Json.object().put("code", code).put("message", message);
-            return declineCode == null ? json.put("type", "invalid_request_error") : json.put("type", "card_error").put("decline_code", declineCode);
+            return declineCode == null
+                    ? json.put("type", "invalid_request_error")
+                    : json.put("type", "card_error").put("decline_code", declineCode);
         }
     }
 }

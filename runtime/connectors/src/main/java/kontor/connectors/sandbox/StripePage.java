@@ -23,9 +23,10 @@ final class StripePage {
         return switch (session.status(now)) {
             case "expired" -> StripePageHtml.expired(session);
             case "complete" -> StripePageHtml.complete(session);
-            default -> request.method().equals("POST")
-                    ? play(session, request.form().getOrDefault("action", ""))
-                    : StripePageHtml.choices(200, session, "");
+            default ->
+                request.method().equals("POST")
+                        ? play(session, request.form().getOrDefault("action", ""))
+                        : StripePageHtml.choices(200, session, "");
         };
     }
 
@@ -40,10 +41,13 @@ final class StripePage {
                 var failure = new Failure(code, null, "We are unable to authenticate your payment method.");
                 yield submit(session.tried(StripeMethod.SECURE_CARD, failure, false, now));
             }
-            case "decline" -> submit(session.tried(StripeMethod.DECLINED_CARD, StripeMethod.DECLINED_CARD.failure(), false, now));
+            case "decline" ->
+                submit(session.tried(StripeMethod.DECLINED_CARD, StripeMethod.DECLINED_CARD.failure(), false, now));
             case "debit" -> submit(session.tried(StripeMethod.DEBIT, null, false, now));
             // An account without funds can be saved; only its debits fail.
-            case "debit-fails" -> submit(session.tried(StripeMethod.FAILING_DEBIT, pays ? StripeMethod.FAILING_DEBIT.failure() : null, false, now));
+            case "debit-fails" ->
+                submit(session.tried(
+                        StripeMethod.FAILING_DEBIT, pays ? StripeMethod.FAILING_DEBIT.failure() : null, false, now));
             case "dispute" -> submit(session.tried(StripeMethod.CARD, null, pays, now));
             case "close" -> {
                 var _ = submit(session.tried(StripeMethod.CARD, null, false, now));
@@ -56,7 +60,7 @@ final class StripePage {
     private SandboxResponse submit(StripeSession tried) {
         var attempt = Objects.requireNonNull(tried.attempt());
         sessions.save(tried);
-        payments.count(attempt);
+        payments.note(attempt, tried.terms().intentMetadata());
         return attempt.declined() && attempt.failure() instanceof Failure failure
                 ? StripePageHtml.choices(200, tried, failure.message())
                 : SandboxResponse.redirect(tried.successUrl());

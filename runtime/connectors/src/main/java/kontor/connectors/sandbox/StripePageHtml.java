@@ -36,31 +36,49 @@ final class StripePageHtml {
                 + button("debit-fails", "Bank debit that fails", "A debit fails after one minute.")
                 + button("close", (pays ? "Pay" : "Save") + " and close the tab", "You do not return to the business.")
                 + (pays ? button("dispute", "Pay and dispute", "The bank takes the money back.") : "");
-        return page(status, terms.title(),
+        return page(
+                status,
+                terms.title(),
                 amount(terms)
-                        + (terms.saves() ? "<p>Your payment method is saved for later payments.</p>" : "<p>One-time payment</p>")
+                        + (terms.saves()
+                                ? "<p>Your payment method is saved for later payments.</p>"
+                                : "<p>One-time payment</p>")
                         + (error.isEmpty() ? "" : "<p role=\"alert\">" + escape(error) + "</p>")
-                        + "<div class=\"first\">" + form(button("card", pays ? "Pay by card" : "Save a card", "")) + "</div>"
+                        + "<div class=\"first\">" + form(button("card", pays ? "Pay by card" : "Save a card", ""))
+                        + "</div>"
                         + "<h2>Or try another outcome</h2>" + form(others)
                         + link(terms.cancelUrl(), "Go back"));
     }
 
     static SandboxResponse challenge(StripeSession session) {
-        return page(200, "3-D Secure",
+        return page(
+                200,
+                "3-D Secure",
                 amount(session.terms()) + "<p>Your bank asks you to confirm that this is your card.</p>"
-                        + form(button("3ds-pass", "Pass authentication", "") + button("3ds-fail", "Fail authentication", "")));
+                        + form(button("3ds-pass", "Pass authentication", "")
+                                + button("3ds-fail", "Fail authentication", "")));
     }
 
     static SandboxResponse left() {
-        return page(200, "You can close this tab", "<p>The card was accepted, and nobody has told the business. It finds out when it next asks, usually within minutes.</p>");
+        return page(
+                200,
+                "You can close this tab",
+                "<p>The card was accepted, and nobody has told the business. It finds out when it next asks, usually within minutes.</p>");
     }
 
     static SandboxResponse complete(StripeSession session) {
-        return page(200, "This checkout is complete", "<p>It cannot be submitted again.</p>" + link(session.successUrl(), "Return to the business"));
+        return page(
+                200,
+                "This checkout is complete",
+                "<p>It cannot be submitted again.</p>" + link(session.successUrl(), "Return to the business"));
     }
 
     static SandboxResponse expired(StripeSession session) {
-        return page(410, "This checkout has expired", "<p>Nothing was charged here. Open your payment link again.</p>" + link(session.terms().cancelUrl(), "Go back"));
+        return page(
+                410,
+                "This checkout has expired",
+                "<p>Nothing was charged here. Open your payment link again.</p>"
+                        + link(session.terms().cancelUrl(), "Go back"));
     }
 
     static SandboxResponse unknown() {
@@ -68,7 +86,9 @@ final class StripePageHtml {
     }
 
     private static String amount(StripeSessionTerms terms) {
-        return terms.amount() == 0 ? "" : "<p class=\"amount\">" + StripeSessionTerms.display(terms.amount(), terms.currency()) + "</p>";
+        return terms.amount() == 0
+                ? ""
+                : "<p class=\"amount\">" + StripeSessionTerms.display(terms.amount(), terms.currency()) + "</p>";
     }
 
     private static String form(String buttons) {
@@ -76,7 +96,8 @@ final class StripePageHtml {
     }
 
     private static String button(String action, String label, String hint) {
-        return "<button name=\"action\" value=\"" + action + "\">" + label + (hint.isEmpty() ? "" : " <small>" + hint + "</small>") + "</button>\n";
+        return "<button name=\"action\" value=\"" + action + "\">" + label
+                + (hint.isEmpty() ? "" : " <small>" + hint + "</small>") + "</button>\n";
     }
 
     private static String link(@Nullable String url, String label) {
@@ -90,6 +111,7 @@ final class StripePageHtml {
                 <head>
                 <meta charset="utf-8">
                 <meta name="viewport" content="width=device-width, initial-scale=1">
+                <meta name="referrer" content="no-referrer">
                 <title>%1$s (sandbox)</title>
                 <style>%2$s</style>
                 </head>
@@ -102,6 +124,9 @@ final class StripePageHtml {
     }
 
     private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 }

@@ -1,8 +1,8 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -25,12 +25,15 @@ final class StripePayments {
 
     private final SandboxTable<StripeAttempt> debits;
     private final SandboxTable<Refunds> refunds;
+    private final SandboxTable<Refunds> refundsOfDerived = new SandboxTable<>(null, Refunds.class);
     private final StripeSessions sessions;
+    private final StripeEvents events;
     private int taken;
 
-    StripePayments(@Nullable Path folder, StripeSessions sessions) {
-        this.debits = new SandboxTable<>(folder, "debits", StripeAttempt.class);
-        this.refunds = new SandboxTable<>(folder, "refunds", Refunds.class);
+    StripePayments(SandboxFolder folder, StripeSessions sessions, StripeEvents events) {
+        this.events = events;
+        this.debits = folder.table("debits", StripeAttempt.class);
+        this.refunds = folder.table("refunds", Refunds.class);
         this.sessions = sessions;
     }
 
@@ -38,8 +41,10 @@ final class StripePayments {
         return taken;
     }
 
-    void count(@Nullable StripeAttempt attempt) {
-        if (attempt != null && attempt.amount() > 0 && attempt.failure() == null) {
+    /** Counts a new attempt, and plans its events. */
+    void note(StripeAttempt attempt, Map<String, String> metadata) {
+        events.plan(attempt, metadata);
+        if (attempt.amount() > 0 && attempt.failure() == null) {
             taken++;
         }
     }
@@ -53,30 +58,37 @@ final class StripePayments {
         var method = form.getOrDefault("payment_method", "");
         var kind = StripeMethod.of(method).orElse(StripeMethod.CARD);
         var failure = kind.failure();
-        var id = "pi_sandbox_" + SandboxResponse.name("payment", String.valueOf(key)) + (failure == null ? "_" + amount + currency : "");
+        var id = "pi_sandbox_" + SandboxResponse.name("payment", String.valueOf(key))
+                + (failure == null && !kind.isDebit() ? "_" + amount + currency : "");
         if (debits.find(id).orElse(null) instanceof StripeAttempt repeated) {
             return repeated.intent(now);
         }
-        var attempt = new StripeAttempt(id, form.get("customer"), Long.parseLong(amount), currency, method, now, failure, false);
+        var attempt = new StripeAttempt(
+                id, form.get("customer"), Long.parseLong(amount), currency, method, now, failure, false);
         if (kind.isDebit()) {
             debits.put(id, attempt);
         } else if (failure != null) {
             throw new StripeRefusal(402, failure.json().set("payment_intent", attempt.intent(now)));
         }
-        count(attempt);
+        note(attempt, StripeJson.metadata(form, "metadata"));
         return attempt.intent(now);
     }
 
     /** Finds a payment by its id, or that of its charge, balance transaction or dispute. */
     Optional<StripeAttempt> find(String anyId) {
         var id = anyId.replaceFirst("^(ch|txn|du)_", "pi_");
-        return sessions.owning(id).map(StripeSession::attempt).filter(one -> one.id().equals(id)).or(() -> debits.find(id)).or(() -> derived(id));
+        return sessions.owning(id)
+                .map(StripeSession::attempt)
+                .filter(one -> one.id().equals(id))
+                .or(() -> debits.find(id))
+                .or(() -> derived(id));
     }
 
     private static Optional<StripeAttempt> derived(String id) {
         var paid = PAID.matcher(id);
         return paid.matches()
-                ? Optional.of(new StripeAttempt(id, null, Long.parseLong(paid.group(1)), paid.group(2), StripeMethod.CARD.id, 0, null, false))
+                ? Optional.of(new StripeAttempt(
+                        id, null, Long.parseLong(paid.group(1)), paid.group(2), StripeMethod.CARD.id, 0, null, false))
                 : Optional.empty();
     }
 
@@ -84,18 +96,24 @@ final class StripePayments {
         return find(id).map(paid -> paid.charge(now, refundsOf(paid.id()).total()));
     }
 
+    private SandboxTable<Refunds> tableFor(String intent) {
+        return derived(intent).isPresent() ? refundsOfDerived : refunds;
+    }
+
     private Refunds refundsOf(String id) {
-        return refunds.find(id).orElseGet(() -> new Refunds(Map.of()));
+        return tableFor(id).find(id).orElseGet(() -> new Refunds(Map.of()));
     }
 
     ObjectNode refund(Map<String, String> form, @Nullable String key, long now) {
         var intent = form.getOrDefault("payment_intent", "");
         var paid = find(intent).orElseThrow(() -> StripeRefusal.missing("payment_intent", intent));
         if (!paid.hasSucceeded(now)) {
-            throw StripeRefusal.of(400, "This PaymentIntent (" + intent + ") does not have a successful charge to refund.");
+            throw StripeRefusal.of(
+                    400, "This PaymentIntent (" + intent + ") does not have a successful charge to refund.");
         }
         if (paid.disputed()) {
-            throw StripeRefusal.of(400, "The charge has been charged back; cannot issue a refund.").with("code", "charge_disputed");
+            throw StripeRefusal.of(400, "The charge has been charged back; cannot issue a refund.")
+                    .with("code", "charge_disputed");
         }
         var id = "re_sandbox_" + SandboxResponse.name("refund", String.valueOf(key));
         var before = refundsOf(intent);
@@ -103,11 +121,21 @@ final class StripePayments {
         long left = paid.amount() - before.total() + before.amounts().getOrDefault(id, 0L);
         long amount = Long.parseLong(form.getOrDefault("amount", Long.toString(left)));
         if (amount > left) {
-            throw StripeRefusal.invalid("amount", "Refund amount (" + amount + ") is greater than unrefunded amount on charge (" + left + ")");
+            throw StripeRefusal.invalid(
+                    "amount",
+                    "Refund amount (" + amount + ") is greater than unrefunded amount on charge (" + left + ")");
         }
         var amounts = new TreeMap<>(before.amounts());
         amounts.put(id, amount);
-        refunds.put(intent, new Refunds(amounts));
-        return object("refund", id).put("amount", amount).put("currency", paid.currency()).put("created", now).put("payment_intent", intent).put("status", "succeeded");
+        tableFor(intent).put(intent, new Refunds(amounts));
+        return refund(id)
+                .put("amount", amount)
+                .put("currency", paid.currency())
+                .put("created", now)
+                .put("payment_intent", intent);
+    }
+
+    static ObjectNode refund(String id) {
+        return object("refund", id).put("status", "succeeded").without("livemode");
     }
 }

@@ -17,7 +17,8 @@ final class StripeRefusal extends RuntimeException {
     }
 
     static StripeRefusal of(int status, String message) {
-        return new StripeRefusal(status, Json.object().put("type", "invalid_request_error").put("message", message));
+        return new StripeRefusal(
+                status, Json.object().put("type", "invalid_request_error").put("message", message));
     }
 
     static StripeRefusal missing(String what, String id) {

@@ -1,22 +1,22 @@
 package kontor.connectors.sandbox;
 
-import static kontor.connectors.sandbox.StripeJson.object;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.apache.commons.collections4.map.LRUMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Imitates the calls of Stripe's API that the connector makes (https://docs.stripe.com/api): their keys, routes and expansions.
- * Its lock guards all of the imitated Stripe, so a session is either paid or expired.
+ * Requests take turns, so a session is either paid or expired.
  */
 final class StripeSandbox {
     private static final Pattern ONE = Pattern.compile(
@@ -26,28 +26,48 @@ final class StripeSandbox {
 
     private final Map<String, SavedResponse> answered = new LRUMap<>(SandboxTable.MAX_ROWS, 16);
     private final Clock clock;
+    private final SandboxFolder folder;
+    private final StripeEvents events;
     private final Supplier<String> pages;
     private final StripeSessions sessions;
     private final StripeCustomers customers;
     private final StripePayments payments;
 
-    StripeSandbox(Clock clock, @Nullable Path folder, Supplier<String> pages) {
+    StripeSandbox(Clock clock, SandboxFolder folder, Supplier<String> pages) {
         this.clock = clock;
+        this.folder = folder;
         this.pages = pages;
+        events = new StripeEvents(folder);
         sessions = new StripeSessions(folder);
         customers = new StripeCustomers(folder, sessions);
-        payments = new StripePayments(folder, sessions);
+        payments = new StripePayments(folder, sessions, events);
     }
 
-    synchronized int payments() {
-        return payments.taken();
+    int payments() {
+        return folder.exclusively(payments::taken);
     }
 
-    synchronized SandboxResponse page(SandboxRequest request) {
-        return new StripePage(sessions, payments, now()).answer(request);
+    void deliverEvents(Consumer<JsonNode> receiver) {
+        events.deliver(now(), receiver);
     }
 
-    synchronized SandboxResponse answer(SandboxRequest request) {
+    SandboxResponse page(SandboxRequest request) {
+        return folder.exclusively(() -> new StripePage(sessions, payments, now()).answer(request));
+    }
+
+    SandboxResponse answer(SandboxRequest request) {
+        try {
+            return folder.exclusively(() -> once(request));
+        } catch (KontorException e) {
+            if (!Code.SANDBOX_UNUSABLE.is(e.code())) {
+                throw e;
+            }
+            // A refusal would pass for a declined payment.
+            return StripeRefusal.of(503, e.toString()).with("type", "api_error").response();
+        }
+    }
+
+    private SandboxResponse once(SandboxRequest request) {
         if (request.authorization() == null) {
             return StripeRefusal.of(401, "You did not provide an API key.").response();
         }
@@ -56,12 +76,18 @@ final class StripeSandbox {
             return respond(request);
         }
         var fingerprint = SandboxResponse.name(request.path(), request.body());
-        var before = answered.computeIfAbsent(key, _ -> new SavedResponse(fingerprint, respond(request)));
-        return before.fingerprint().equals(fingerprint) ? before.response() : otherRequest(key);
+        var before = answered.get(key);
+        if (before == null) {
+            var response = respond(request);
+            answered.put(key, new SavedResponse(fingerprint, response));
+            return response;
+        }
+        return before.fingerprint().equals(fingerprint) ? before.response().replayed() : otherRequest(key);
     }
 
     private static SandboxResponse otherRequest(String key) {
-        var message = "Keys for idempotent requests can only be used with the same parameters they were first used with. Try using"
+        var message =
+                "Keys for idempotent requests can only be used with the same parameters they were first used with. Try using"
                         + " a key other than '" + key + "' if you meant to execute a different request.";
         return StripeRefusal.of(400, message).with("type", "idempotency_error").response();
     }
@@ -72,7 +98,8 @@ final class StripeSandbox {
 
     private SandboxResponse respond(SandboxRequest request) {
         long now = now();
-        var parameters = request.method().equals("GET") || request.path().startsWith("v2/") ? request.query() : request.form();
+        var parameters =
+                request.method().equals("GET") || request.path().startsWith("v2/") ? request.query() : request.form();
         try {
             customers.requireKnown(parameters);
             var one = ONE.matcher(request.path());
@@ -97,15 +124,33 @@ final class StripeSandbox {
             case "POST v1/refunds" -> payments.refund(request.form(), request.key(), now);
             case "POST v1/transfers" -> StripeAccounts.transfer(request, payments);
             case "POST v1/customers" -> customers.create(request, now);
-            case "POST v1/checkout/sessions" -> sessions.create(StripeSessionTerms.of(request.form(), now), request.key()).json(pages, now);
-            case "GET v1/checkout/sessions" -> StripeJson.list(request, sessions.of(query.get("customer")).map(one -> one.json(pages, now)));
+            case "POST v1/checkout/sessions" ->
+                sessions.create(StripeSessionTerms.of(request.form(), now), request.key())
+                        .json(pages, now);
+            case "GET v1/checkout/sessions" ->
+                StripeJson.list(request, sessions.of(query.get("customer")).map(one -> one.json(pages, now)));
             case "GET v1/customers" -> StripeJson.list(request, customers.named(query.getOrDefault("email", "")));
-            case "GET v1/customers/search" -> StripeJson.list(request, customers.search(query.getOrDefault("query", ""))).put("object", "search_result");
-            case "GET v1/payment_methods" -> StripeJson.list(request, customers.methods(query.getOrDefault("customer", "")));
-            case "GET v1/disputes" -> StripeJson.list(request, sessions.of(null).flatMap(one -> Stream.ofNullable(one.attempt())).filter(StripeAttempt::disputed).map(StripeAttempt::dispute));
-            case "GET v1/payment_intents" -> StripeJson.list(request, sessions.of(query.get("customer")).filter(one -> one.terms().amount() > 0).flatMap(one -> one.intent(now).stream()));
+            case "GET v1/customers/search" ->
+                StripeJson.list(request, customers.search(query.getOrDefault("query", "")))
+                        .put("object", "search_result");
+            case "GET v1/payment_methods" ->
+                StripeJson.list(request, customers.methods(query.getOrDefault("customer", "")));
+            case "GET v1/disputes" ->
+                StripeJson.list(
+                        request,
+                        sessions.of(null)
+                                .flatMap(one -> Stream.ofNullable(one.attempt()))
+                                .filter(StripeAttempt::disputed)
+                                .map(StripeAttempt::dispute));
+            case "GET v1/payment_intents" ->
+                StripeJson.list(
+                        request,
+                        sessions.of(query.get("customer"))
+                                .filter(one -> one.terms().amount() > 0)
+                                .flatMap(one -> one.intent(now).stream()));
             // Ids are derived from keys: repeating a request finds its object, as it does for a charge.
-            case "GET v1/refunds", "GET v1/transfers", "GET v1/accounts", "GET v2/core/accounts" -> StripeJson.list(request, Stream.empty());
+            case "GET v1/refunds", "GET v1/transfers", "GET v1/accounts", "GET v2/core/accounts" ->
+                StripeJson.list(request, Stream.empty());
             default -> StripeAccounts.answer(request);
         };
     }
@@ -127,12 +172,16 @@ final class StripeSandbox {
         Optional<ObjectNode> found = switch (kind) {
             case "customer" -> customers.find(id);
             case "checkout.session" -> session.map(one -> one.json(pages, now));
-            case "payment_intent", "setup_intent" -> session.flatMap(one -> one.intent(now)).or(() -> payments.find(id).map(one -> one.intent(now)));
-            case "payment_method", "default_payment_method" -> session.flatMap(StripeSession::method).or(() -> StripeMethod.of(id).map(one -> one.json(id, null, 0)));
+            case "payment_intent", "setup_intent" ->
+                session.flatMap(one -> one.intent(now))
+                        .or(() -> payments.find(id).map(one -> one.intent(now)));
+            case "payment_method", "default_payment_method" ->
+                session.flatMap(StripeSession::method)
+                        .or(() -> StripeMethod.of(id).map(one -> one.json(id, null, 0)));
             case "charge", "latest_charge" -> payments.charge(id, now);
             case "balance_transaction" -> payments.find(id).map(StripeAttempt::balanceTransaction);
             case "dispute" -> payments.find(id).filter(StripeAttempt::disputed).map(StripeAttempt::dispute);
-            case "refund" -> Optional.of(object("refund", id).put("status", "succeeded"));
+            case "refund" -> Optional.of(StripePayments.refund(id));
             default -> throw StripeRefusal.of(400, "This property cannot be expanded (" + kind + ").");
         };
         return found.filter(one -> one.path("id").asText().equals(id));

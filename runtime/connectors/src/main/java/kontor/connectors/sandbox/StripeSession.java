@@ -1,6 +1,7 @@
 package kontor.connectors.sandbox;
 
 import static kontor.connectors.sandbox.StripeJson.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param name what its id and those of its intent and payment method are made from
  * @param attempt null until the customer submits something
  */
-record StripeSession(String name, StripeSessionTerms terms, Stage stage, @Nullable StripeAttempt attempt) {
+record StripeSession(
+        String name,
+        StripeSessionTerms terms,
+        Stage stage,
+        @Nullable StripeAttempt attempt) {
     /** How far it has come. An open session also expires with time. */
     enum Stage {
         OPEN,
         EXPIRED,
-        /** Complete, with an outcome of which the node is still to be told. */
-        UNANNOUNCED,
+
         COMPLETE
     }
 
@@ -27,15 +31,15 @@ record StripeSession(String name, StripeSessionTerms terms, Stage stage, @Nullab
         return "cs_sandbox_" + name;
     }
 
-    StripeSession at(Stage next) {
-        return new StripeSession(name, terms, next, attempt);
+    StripeSession expired() {
+        return new StripeSession(name, terms, Stage.EXPIRED, attempt);
     }
 
     String status(long now) {
         return switch (stage) {
             case OPEN -> now < terms.expires() ? "open" : "expired";
             case EXPIRED -> "expired";
-            case UNANNOUNCED, COMPLETE -> "complete";
+            case COMPLETE -> "complete";
         };
     }
 
@@ -45,10 +49,17 @@ record StripeSession(String name, StripeSessionTerms terms, Stage stage, @Nullab
 
     /** Returns the session after the customer's attempt. A declined card leaves it open. */
     StripeSession tried(StripeMethod method, StripeMethod.@Nullable Failure failure, boolean disputed, long now) {
-        var intent = terms.amount() == 0 ? "seti_sandbox_" + name : "pi_sandbox_" + name + "_" + terms.amount() + terms.currency() + "_checkout";
-        var tried = new StripeAttempt(intent, terms.customer(), terms.amount(), terms.currency(), method.id + "_sandbox_" + name, now, failure, disputed);
-        var next = tried.debits() || disputed ? Stage.UNANNOUNCED : Stage.COMPLETE;
-        return new StripeSession(name, terms, tried.declined() ? Stage.OPEN : next, tried);
+        var intent = (terms.amount() == 0 ? "seti_sandbox_" : "pi_sandbox_") + name;
+        var tried = new StripeAttempt(
+                intent,
+                terms.customer(),
+                terms.amount(),
+                terms.currency(),
+                method.id + "_sandbox_" + name,
+                now,
+                failure,
+                disputed);
+        return new StripeSession(name, terms, tried.declined() ? Stage.OPEN : Stage.COMPLETE, tried);
     }
 
     Optional<ObjectNode> intent(long now) {
@@ -64,7 +75,11 @@ record StripeSession(String name, StripeSessionTerms terms, Stage stage, @Nullab
 
     Optional<ObjectNode> method() {
         return Optional.ofNullable(attempt)
-                .map(tried -> tried.kind().json(tried.method(), terms.saves() && tried.failure() == null ? terms.customer() : null, tried.created()));
+                .map(tried -> tried.kind()
+                        .json(
+                                tried.method(),
+                                terms.saves() && tried.failure() == null ? terms.customer() : null,
+                                tried.created()));
     }
 
     ObjectNode json(Supplier<String> pages, long now) {
@@ -88,6 +103,7 @@ record StripeSession(String name, StripeSessionTerms terms, Stage stage, @Nullab
         json.putArray("shipping_options");
         return terms.amount() == 0
                 ? json.put("payment_status", "no_payment_required")
-                : json.put("amount_total", terms.amount()).put("payment_status", attempt != null && attempt.hasSucceeded(now) ? "paid" : "unpaid");
+                : json.put("amount_total", terms.amount())
+                        .put("payment_status", attempt != null && attempt.hasSucceeded(now) ? "paid" : "unpaid");
     }
 }

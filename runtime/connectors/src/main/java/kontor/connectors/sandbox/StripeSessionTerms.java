@@ -13,17 +13,37 @@ import org.jspecify.annotations.Nullable;
  * @param saves whether the payment method is attached to the customer
  */
 record StripeSessionTerms(
-        @Nullable String customer, long amount, String currency, String title, boolean saves, String successUrl,
-        @Nullable String cancelUrl, @Nullable String reference, Map<String, String> metadata, Map<String, String> intentMetadata, long created, long expires) {
+        @Nullable String customer,
+        long amount,
+        String currency,
+        String title,
+        boolean saves,
+        String successUrl,
+        @Nullable String cancelUrl,
+        @Nullable String reference,
+        Map<String, String> metadata,
+        Map<String, String> intentMetadata,
+        long created,
+        long expires) {
     private static final String ITEM = "line_items[0]";
     private static final int MAX_TEXT = 5_000;
     private static final int MAX_REFERENCE = 200;
     // https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
     private static final int USUAL_MINIMUM = 50;
     private static final Map<String, Integer> MINIMUM = Map.ofEntries(
-            Map.entry("aed", 200), Map.entry("czk", 1_500), Map.entry("dkk", 250), Map.entry("gbp", 30), Map.entry("hkd", 400),
-            Map.entry("huf", 17_500), Map.entry("mxn", 1_000), Map.entry("myr", 200), Map.entry("nok", 300), Map.entry("pln", 200),
-            Map.entry("ron", 200), Map.entry("sek", 300), Map.entry("thb", 1_000));
+            Map.entry("aed", 200),
+            Map.entry("czk", 1_500),
+            Map.entry("dkk", 250),
+            Map.entry("gbp", 30),
+            Map.entry("hkd", 400),
+            Map.entry("huf", 17_500),
+            Map.entry("mxn", 1_000),
+            Map.entry("myr", 200),
+            Map.entry("nok", 300),
+            Map.entry("pln", 200),
+            Map.entry("ron", 200),
+            Map.entry("sek", 300),
+            Map.entry("thb", 1_000));
 
     static StripeSessionTerms of(Map<String, String> form, long now) {
         var mode = text(form, "mode", MAX_TEXT);
@@ -64,7 +84,10 @@ record StripeSessionTerms(
                 Long.parseLong(text(form, ITEM + "[quantity]", MAX_TEXT)));
         int least = MINIMUM.getOrDefault(currency, USUAL_MINIMUM);
         if (amount < least) {
-            throw StripeRefusal.of(400, "The Checkout Session's total amount due must add up to at least " + display(least, currency))
+            throw StripeRefusal.of(
+                            400,
+                            "The Checkout Session's total amount due must add up to at least "
+                                    + display(least, currency))
                     .with("code", "amount_too_small");
         }
         return amount;
@@ -75,7 +98,8 @@ record StripeSessionTerms(
         long expires = given == null ? latest : Long.parseLong(given);
         if (expires > latest || expires < now + Duration.ofMinutes(30).toSeconds()) {
             var bound = expires > latest ? "less than 24 hours" : "at least 30 minutes";
-            throw StripeRefusal.invalid("expires_at", "The `expires_at` timestamp must be " + bound + " from Checkout Session creation.");
+            throw StripeRefusal.invalid(
+                    "expires_at", "The `expires_at` timestamp must be " + bound + " from Checkout Session creation.");
         }
         return expires;
     }

@@ -1,6 +1,5 @@
 package kontor.connectors.sandbox;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -14,12 +13,13 @@ final class StripeSessions {
 
     private final SandboxTable<StripeSession> table;
 
-    StripeSessions(@Nullable Path folder) {
-        table = new SandboxTable<>(folder, "sessions", StripeSession.class);
+    StripeSessions(SandboxFolder folder) {
+        table = folder.table("sessions", StripeSession.class);
     }
 
     StripeSession create(StripeSessionTerms terms, @Nullable String key) {
-        var name = SandboxResponse.name("session", key == null ? UUID.randomUUID().toString() : key);
+        var name =
+                SandboxResponse.name("session", key == null ? UUID.randomUUID().toString() : key);
         // A request that is repeated after a restart must not open a paid session again.
         return table.find(name).orElseGet(() -> {
             var session = new StripeSession(name, terms, Stage.OPEN, null);
@@ -31,9 +31,12 @@ final class StripeSessions {
     StripeSession expire(String id, long now) {
         var session = owning(id).orElseThrow(() -> StripeRefusal.missing("checkout.session", id));
         if (!session.status(now).equals("open")) {
-            throw StripeRefusal.of(400, "Only Checkout Sessions with a status in [\"open\"] can be expired. This Checkout Session has a status of `" + session.status(now) + "`.");
+            throw StripeRefusal.of(
+                    400,
+                    "Only Checkout Sessions with a status in [\"open\"] can be expired. This Checkout Session has a status of `"
+                            + session.status(now) + "`.");
         }
-        var expired = session.at(Stage.EXPIRED);
+        var expired = session.expired();
         save(expired);
         return expired;
     }
@@ -46,7 +49,8 @@ final class StripeSessions {
 
     /** Returns the sessions of a customer, or everybody's for null. */
     Stream<StripeSession> of(@Nullable String customer) {
-        return table.all().filter(one -> customer == null || customer.equals(one.terms().customer()));
+        return table.all()
+                .filter(one -> customer == null || customer.equals(one.terms().customer()));
     }
 
     void save(StripeSession session) {
