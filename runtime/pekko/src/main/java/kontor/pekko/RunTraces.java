@@ -132,6 +132,7 @@ final class RunTraces {
         switch (end) {
             case End.Returned _ -> over("returned", null);
             case End.Threw(var code, var _, var stackTrace) -> threw(code, stackTrace);
+            case End.Postponed waiting when Code.CALL_POSTPONED.is(waiting.code()) -> over("sleep", null);
             case End.Postponed(var code, var _, var _, var stackTrace) -> threw(code, stackTrace);
             case End.Stopped(var code, var _, var _) -> {
                 LOG.info("stopped with {}; see GET /runs/{}", code, trace.run().id());

@@ -28,8 +28,7 @@ final class SavedMethods {
         try {
             return keep(stripe.v1().checkout().sessions().retrieve(sessionId));
         } catch (StripeException e) {
-            // The method has just been detached, or cannot be a default. That must not keep a payment from being
-            // booked.
+            // The method has just been detached, or cannot be a default. The payment still has to be booked.
             if (StripeErrors.effect(e) == StripeErrors.Effect.REFUSED) {
                 return false;
             }
@@ -78,8 +77,7 @@ final class SavedMethods {
                 reusable(payment.getLatestChargeObject(), payment.getPaymentMethod()), time(payment.getCreated()));
     }
 
-    // iDEAL, Bancontact and Sofort work once, and leave a SEPA debit. The library has a class for each of the six
-    // places.
+    // iDEAL, Bancontact and Sofort work once, and leave a SEPA debit. The library has a class for each.
     private static @Nullable String reusable(@Nullable StripeObject attempt, @Nullable String used) {
         if (attempt == null) {
             return used;

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.NewSession;
+import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a new Checkout session. */
@@ -29,9 +30,9 @@ final class SessionRequest {
         var params = SessionCreateParams.builder()
                 .setCustomer(wanted.customer())
                 .setSuccessUrl(wanted.url() + StripeCheckout.RETURNED)
-                .setCancelUrl(wanted.page().returnUrl())
+                .setCancelUrl(encoded(wanted.page().returnUrl()))
                 .setExpiresAt(expiry(wanted.expires(), now))
-                // New accounts have this on by default. It makes Stripe the seller, which adds its own tax.
+                // Some accounts have this on by default. It makes Stripe the seller, which adds its own tax.
                 .setManagedPayments(ManagedPayments.builder().setEnabled(false).build())
                 .putAllMetadata(metadata);
         if (wanted.amount() == null) {
@@ -59,6 +60,12 @@ final class SessionRequest {
                 // The account's settings must not change the amount or the currency.
                 .setAdaptivePricing(AdaptivePricing.builder().setEnabled(false).build())
                 .build();
+    }
+
+    // Stripe takes only ASCII in a URL.
+    private static @Nullable String encoded(@Nullable String url) {
+        var parsed = url == null || url.matches("\\p{ASCII}*") ? null : HttpUrl.parse(url);
+        return parsed == null ? url : parsed.toString();
     }
 
     private static String name(NewSession wanted) {

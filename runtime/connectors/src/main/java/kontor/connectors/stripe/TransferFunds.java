@@ -9,6 +9,7 @@ import com.stripe.param.ChargeRetrieveParams;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
 import kontor.sdk.KontorException;
@@ -72,8 +73,9 @@ record TransferFunds(long minor, String currency, @Nullable String charge) {
                     Code.STRIPE_REFUSED, "the charge " + charge.getId() + " has failed, so nothing of it can be moved");
         }
         // Stripe sends null until the transaction exists. A stand-in that has none leaves the field out.
-        var isAwaited = charge.getBalanceTransaction() == null
-                && charge.getRawJsonObject().has("balance_transaction");
+        var isAwaited = Json.parse(charge.getLastResponse().body())
+                .path("balance_transaction")
+                .isNull();
         if (isAwaited || "pending".equals(charge.getStatus())) {
             throw unsettled(charge.getId(), times);
         }

@@ -133,7 +133,7 @@ class CheckoutTest {
 
     @Test
     void aSessionAsksForTheExactAmountAndMarksItsIntent() throws IOException {
-        create(TEN, new Page("🍵".repeat(300), true, "https://shop.example/cart"), WEEK);
+        create(TEN, new Page("🍵".repeat(300), true, "https://shop.example/zurück"), WEEK);
 
         assertThat(sent())
                 .containsEntry("line_items[0][price_data][unit_amount]", "1000")
@@ -144,7 +144,7 @@ class CheckoutTest {
                 .containsEntry("payment_intent_data[metadata][kontor_link]", "o-1")
                 .containsEntry("payment_intent_data[metadata][kontor_for]", "payment:o-1")
                 .containsEntry("success_url", "https://shop.example/pay/t/status")
-                .containsEntry("cancel_url", "https://shop.example/cart")
+                .containsEntry("cancel_url", "https://shop.example/zur%C3%BCck")
                 .doesNotContainKey("expires_at");
     }
 
