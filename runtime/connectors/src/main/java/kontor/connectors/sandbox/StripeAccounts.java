@@ -4,13 +4,14 @@ import static kontor.connectors.sandbox.StripeJson.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 
 /** The connected accounts of the imitated Stripe, and transfers to them. */
 final class StripeAccounts {
     private StripeAccounts() {}
 
-    static ObjectNode transfer(SandboxRequest request, StripePayments payments) {
+    static ObjectNode transfer(SandboxRequest request, StripePayments payments, long now) {
         var form = request.form();
         var destination = form.getOrDefault("destination", "");
         if (!destination.startsWith("acct_")) {
@@ -23,8 +24,15 @@ final class StripeAccounts {
             throw StripeRefusal.invalid(
                     "amount", "Transfers using this transaction as a source must not exceed the source amount.");
         }
-        return object("transfer", "tr_sandbox_" + SandboxResponse.name("transfer", String.valueOf(request.key())))
-                .put("amount", amount)
+        var id = "tr_sandbox_" + SandboxResponse.name("transfer", String.valueOf(request.key()));
+        var transfer = object("transfer", id)
+                .put("created", now)
+                .put("reversed", false)
+                .put("amount_reversed", 0);
+        transfer.set("metadata", Json.of(StripeJson.metadata(form, "metadata")));
+        transfer.set(
+                "reversals", StripeJson.list(request, Stream.empty()).put("url", "/v1/transfers/" + id + "/reversals"));
+        return transfer.put("amount", amount)
                 .put("currency", form.get("currency"))
                 .put("destination", destination);
     }
@@ -43,7 +51,7 @@ final class StripeAccounts {
             return link(
                     request.json().at("/use_case/account_onboarding/return_url").asText());
         } else if (request.is("GET", "v1/account")) {
-            return object("account", "acct_sandbox").put("country", "DE");
+            return object("account", "acct_sandbox").put("country", "DE").without("livemode");
         } else if (request.after("v1/accounts/") instanceof String id) {
             return onboarded(object("account", id));
         } else if (request.after("v2/core/accounts/") instanceof String id) {
@@ -59,7 +67,7 @@ final class StripeAccounts {
     // Every account is onboarded from the start.
     private static ObjectNode onboarded(ObjectNode account) {
         account.set("capabilities", Json.object().put("card_payments", "active").put("transfers", "active"));
-        return account.put("payouts_enabled", true);
+        return account.put("payouts_enabled", true).without("livemode");
     }
 
     // There is nothing to fill in, so the link leads straight back.

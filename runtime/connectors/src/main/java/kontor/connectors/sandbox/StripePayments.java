@@ -25,6 +25,7 @@ final class StripePayments {
 
     private final SandboxTable<StripeAttempt> debits;
     private final SandboxTable<Refunds> refunds;
+    private final SandboxTable<ObjectNode> refundsById = new SandboxTable<>(null, ObjectNode.class);
     private final SandboxTable<Refunds> refundsOfDerived = new SandboxTable<>(null, Refunds.class);
     private final StripeSessions sessions;
     private final StripeEvents events;
@@ -128,14 +129,21 @@ final class StripePayments {
         var amounts = new TreeMap<>(before.amounts());
         amounts.put(id, amount);
         tableFor(intent).put(intent, new Refunds(amounts));
-        return refund(id)
+        var refund = refund(id)
                 .put("amount", amount)
                 .put("currency", paid.currency())
                 .put("created", now)
                 .put("payment_intent", intent);
+        refundsById.put(id, refund.deepCopy());
+        return refund;
     }
 
-    static ObjectNode refund(String id) {
+    // Every refund succeeds, also one from before a restart.
+    ObjectNode findRefund(String id) {
+        return refundsById.find(id).map(ObjectNode::deepCopy).orElseGet(() -> refund(id));
+    }
+
+    private static ObjectNode refund(String id) {
         return object("refund", id).put("status", "succeeded").without("livemode");
     }
 }

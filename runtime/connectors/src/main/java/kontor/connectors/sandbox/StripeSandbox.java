@@ -122,7 +122,7 @@ final class StripeSandbox {
         return switch (request.method() + " " + request.path()) {
             case "POST v1/payment_intents" -> payments.pay(request.form(), request.key(), now);
             case "POST v1/refunds" -> payments.refund(request.form(), request.key(), now);
-            case "POST v1/transfers" -> StripeAccounts.transfer(request, payments);
+            case "POST v1/transfers" -> StripeAccounts.transfer(request, payments, now);
             case "POST v1/customers" -> customers.create(request, now);
             case "POST v1/checkout/sessions" ->
                 sessions.create(StripeSessionTerms.of(request.form(), now), request.key())
@@ -181,7 +181,7 @@ final class StripeSandbox {
             case "charge", "latest_charge" -> payments.charge(id, now);
             case "balance_transaction" -> payments.find(id).map(StripeAttempt::balanceTransaction);
             case "dispute" -> payments.find(id).filter(StripeAttempt::disputed).map(StripeAttempt::dispute);
-            case "refund" -> Optional.of(StripePayments.refund(id));
+            case "refund" -> Optional.of(payments.findRefund(id));
             default -> throw StripeRefusal.of(400, "This property cannot be expanded (" + kind + ").");
         };
         return found.filter(one -> one.path("id").asText().equals(id));
