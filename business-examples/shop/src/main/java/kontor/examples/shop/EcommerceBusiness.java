@@ -10,6 +10,7 @@ import static kontor.examples.vocabulary.Product.Status.RETIRED;
 import static kontor.examples.vocabulary.Return.Status.RECEIVED;
 import static kontor.examples.vocabulary.Return.Status.REFUNDED;
 import static kontor.sdk.Do.*;
+import static kontor.sdk.builtin.CheckoutLink.Presence.PRESENT;
 import static kontor.sdk.builtin.Refund.Status.SUCCEEDED;
 
 import java.math.BigDecimal;
@@ -18,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Alert;
 import kontor.examples.vocabulary.Inventory.Reserved;
@@ -35,8 +38,10 @@ import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.api.ShippoApi.Address;
 import kontor.sdk.api.ShippoApi.NewReturn;
+import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
-import kontor.sdk.builtin.Payment.Process;
+import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
 import kontor.sdk.words.Field;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 public final class EcommerceBusiness implements Business {
     static final Address warehouse =
             new Address("Acme Shop Warehouse", "965 Mission St", "San Francisco", "CA", "94103", "US");
+    static final String PAGE = "http://127.0.0.1:8000/";
 
     @Override
     public String name() {
@@ -58,6 +64,11 @@ public final class EcommerceBusiness implements Business {
             .reads($.Product, where($.Product.status.not(RETIRED)))
             .only($.Product.name, $.Product.price, $.Product.inventory)
             .withoutHistory()
+            .sends($.Order.place)
+            .fixing("customer", "sub")
+            .fixing("email", "email")
+            .sends($.Order.cancel)
+            .aboutOwn($.Order)
             .sends($.Support.ask)
             .fixing("customer", "sub");
 
@@ -116,21 +127,63 @@ public final class EcommerceBusiness implements Business {
             if (!cart.addsUp()) {
                 throw refuse("the items of the cart " + cart.id() + " do not cost " + cart.total());
             }
-            if (db.find($.Order, cart.id()).isEmpty()) {
-                var order = db.create($.Order, Order.of(cart));
-
-                send($.Payment.process, new Process(order.id(), order.customer().id(), order.total()));
+            if (db.find($.Order, cart.id()).isPresent()) {
+                return;
             }
+            if (db.find($.Payment, cart.id()).isPresent()
+                    || db.find($.CheckoutLink, cart.id()).isPresent()) {
+                throw refuse("the id " + cart.id() + " belongs to another payment; give the cart an id of its own");
+            }
+            var order = db.create($.Order, Order.of(cart));
+
+            Payments.charge(order, request -> request).ifPresent(link -> {
+                if (Payments.isFirstDecline(order, link)) {
+                    Payments.decline(order, db.get($.Payment, order.id()));
+                } else {
+                    Payments.askToPay(order, link);
+                }
+            });
+        });
+
+        // From the customer's browser, which chooses neither the prices nor the id of the order and its payment
+        final Rule place = on($.Order.place, wish -> {
+                    var same = db.list($.Order, where($.Order.buyer.is(wish.customer()), $.Order.cart.is(wish.cart())));
+                    if (!same.isEmpty()) {
+                        return CustomerCarts.requireUnchanged(same.getFirst(), wish);
+                    }
+                    var order = db.create($.Order, Order.of(newId(), CustomerCarts.priced(wish)));
+
+                    Payments.charge(order, request -> request.returningTo(PAGE))
+                            .ifPresent(link -> Payments.askToPay(order, link));
+                    return orderOf(order.id());
+                })
+                .inOrder();
+
+        final Rule cancellation = on($.Order.cancel, wish -> {
+            cancel(orderOf(wish.id()), PENDING, "you asked us to cancel it");
+            var order = orderOf(wish.id());
+            if (order.status() != CANCELLED) {
+                throw refuse("the order " + order.id() + " is already paid; ask support for a return");
+            }
+            return order;
         });
 
         // Process payment
         final Rule payment = on($.Payment.succeeded, payment -> {
-                    var order = orderOf(payment.order());
+                    var order =
+                            db.find($.Order, requireNonNull(payment.order())).orElse(null);
+                    if (order == null) {
+                        return; // another business has sold something
+                    }
 
                     // Update order status; of simultaneous reports about an order, only one finds it pending
                     var pending = where($.Order.status.is(PENDING));
                     if (db.tryUpdate($.Order, order.id(), pending, $.Order.status.to(PAID), $.Order.paidAt.to(now()))
                             .isEmpty()) {
+                        var current = orderOf(order.id());
+                        if (current.status() == CANCELLED && current.paidAt() == null) {
+                            send($.Refund.process, new Refund.Process(null, order.id(), payment.amount()));
+                        }
                         return;
                     }
 
@@ -142,10 +195,10 @@ public final class EcommerceBusiness implements Business {
                         db.atomically(tx -> items.forEach((product, quantity) ->
                                 tx.update($.Product, product, $.Product.inventory.minus(quantity))));
                     } catch (KontorException refused) {
-                        var reason = shortage(items).orElse(String.valueOf(refused.getMessage()));
+                        var reason = shortage(items);
                         send($.Refund.process, new Refund.Process(null, order.id(), payment.amount()));
-                        cancel(order, PAID, reason);
-                        throw refuse(reason);
+                        cancel(order, PAID, reason.orElse("we could not reserve all of its items"));
+                        throw refuse(reason.orElse(String.valueOf(refused.getMessage())));
                     }
 
                     // Trigger fulfillment
@@ -153,12 +206,12 @@ public final class EcommerceBusiness implements Business {
                 })
                 .when(payment -> payment.order() != null);
 
-        // The payment was declined
+        // A charge without a link was declined
         final Rule declined = on($.Payment.failed, payment -> {
-                    var order = orderOf(payment.order());
-                    cancel(order, PENDING, requireNonNullElse(payment.error(), "the payment was declined"));
+                    db.find($.Order, requireNonNull(payment.order()))
+                            .ifPresent(order -> Payments.decline(order, payment));
                 })
-                .when(payment -> payment.order() != null);
+                .when(payment -> payment.order() != null && payment.link() == null);
 
         // Fulfill order
         final Rule fulfillment = on($.Order.fulfill, wanted -> {
@@ -217,6 +270,95 @@ public final class EcommerceBusiness implements Business {
                 db.update($.Return, refund.id(), $.Return.status.to(REFUNDED));
             }
         });
+    }
+
+    // Orders that wait for their money; links without an Order belong to other businesses
+    static final class Payments {
+        static final Set<String> NEEDS_CUSTOMER =
+                Set.of("no_payment_method", "authentication_required", "expired_card");
+
+        final Rule unpaid = on($.CheckoutLink.closed, link -> {
+                    var reason = switch (link.status()) {
+                        case EXPIRED -> "the payment did not reach us in time";
+                        case FAILED -> "your bank could not make the payment";
+                        default -> "we have withdrawn our request for payment";
+                    };
+                    db.find($.Order, link.id()).ifPresent(order -> cancel(order, PENDING, reason));
+                })
+                .when(link -> link.purpose() == CheckoutLink.Purpose.ORDER && !link.isPaid());
+
+        // A debit takes days, in which the customer has nothing to do
+        final Rule debited = on($.Payment.pending, payment -> {
+                    db.find($.Order, payment.id())
+                            .ifPresent(order -> db.update($.Order, order.id(), $.Order.paymentUrl.clear()));
+                })
+                .when(payment -> payment.order() != null);
+
+        // Also when staff edit the order
+        final Rule withdraw = on($.Order.status.changes(), order -> {
+                    closeLink(order);
+                    if (order.paymentUrl() != null) {
+                        db.update($.Order, order.id(), $.Order.paymentUrl.clear());
+                    }
+                })
+                .when(order ->
+                        order.status() == CANCELLED || (order.status() != PENDING && order.paymentUrl() != null));
+
+        final Rule deleted = on($.Order.deleted, order -> closeLink(order));
+
+        // A debit cannot be stopped, and may arrive for a cancelled order
+        final Rule giveBack = on($.Payment.unexpected, money -> {
+            db.find($.Order, money.link()).ifPresent(_ -> send($.Refund.process, money.refund()));
+        });
+
+        // Charges the saved method, and returns the link if the customer has to act
+        static Optional<CheckoutLink> charge(Order order, UnaryOperator<Request> options) {
+            var request = Request.forOrder(order.id(), order.customer().id(), order.total())
+                    .tryingSavedMethod(PRESENT)
+                    .savingMethod();
+            try {
+                return Optional.of(send($.CheckoutLink.request, options.apply(request)))
+                        .filter(CheckoutLink::isOpen);
+            } catch (KontorException e) {
+                // Stripe refuses, say, an amount below 0.50; a charge with an unknown outcome keeps its order
+                if (db.find($.CheckoutLink, order.id())
+                        .map(CheckoutLink::isOpen)
+                        .orElse(true)) {
+                    cancel(order, PENDING, "we could not take the payment");
+                }
+                throw e;
+            }
+        }
+
+        static void askToPay(Order order, CheckoutLink link) {
+            db.tryUpdate(
+                            $.Order,
+                            order.id(),
+                            where($.Order.status.is(PENDING)),
+                            $.Order.paymentUrl.to(requireNonNull(link.url())))
+                    .ifPresentOrElse(
+                            waiting ->
+                                    send($.Email.send, Mail.to(order.customer().email(), "order-payment", waiting)),
+                            () -> closeLink(order));
+        }
+
+        static void closeLink(Order order) {
+            db.find($.CheckoutLink, order.id())
+                    .filter(link -> !link.status().isClosed())
+                    .ifPresent(link -> send($.CheckoutLink.cancel, new CheckoutLink.Cancel(link.id())));
+        }
+
+        // Whoever has lost an order before gets the link instead, or a bad card would shut them out
+        static boolean isFirstDecline(Order order, CheckoutLink link) {
+            var lost = where($.Order.buyer.is(order.customer().id()), $.Order.status.is(CANCELLED));
+            return !NEEDS_CUSTOMER.contains(requireNonNullElse(link.declineCode(), "")) && db.count($.Order, lost) == 0;
+        }
+
+        // The bank's words are for the customer, and Kontor's errors are not
+        static void decline(Order order, Payment payment) {
+            var error = payment.error();
+            cancel(order, PENDING, error == null || error.contains("KON-") ? "the payment was declined" : error);
+        }
     }
 
     // Customer support

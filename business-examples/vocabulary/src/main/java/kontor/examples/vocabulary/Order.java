@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A customer's order.
  *
- * @param id the cart's id, so that a cart is sold once
+ * @param id the cart's id, so that a cart is sold once; a generated id if the customer has placed it
  * @param cart the cart it was made from
  * @param customer the customer
  * @param items the items
@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason, if it was cancelled
  * @param refundable the amount that can still be refunded; null before it is shipped
  * @param buyer the customer's id once more, because only a field of the order itself can have an index
+ * @param paymentUrl the link on which the customer pays, while the order waits for them
  */
 @Noun
 public record Order(
@@ -46,7 +47,40 @@ public record Order(
         @Nullable String carrier,
         @Nullable String reason,
         @AtLeast(0) @Nullable BigDecimal refundable,
-        @Indexed @Nullable String buyer) {
+        @Indexed @Nullable String buyer,
+        @Nullable String paymentUrl) {
+    /** Creates an order without a payment link. */
+    public Order(
+            String id,
+            @Nullable String cart,
+            Contact customer,
+            List<Cart.Item> items,
+            BigDecimal total,
+            Status status,
+            @Nullable Instant paidAt,
+            Address shippingAddress,
+            @Nullable String tracking,
+            @Nullable String carrier,
+            @Nullable String reason,
+            @Nullable BigDecimal refundable,
+            @Nullable String buyer) {
+        this(
+                id,
+                cart,
+                customer,
+                items,
+                total,
+                status,
+                paidAt,
+                shippingAddress,
+                tracking,
+                carrier,
+                reason,
+                refundable,
+                buyer,
+                null);
+    }
+
     /** The status of an order. */
     public enum Status {
         PENDING,
@@ -75,8 +109,13 @@ public record Order(
 
     /** Returns a new order for a cart; its total is rounded half up to two digits. */
     public static Order of(Cart.Checkout cart) {
+        return of(cart.id(), cart);
+    }
+
+    /** Returns a new order whose id is not that of its cart. */
+    public static Order of(String id, Cart.Checkout cart) {
         return new Order(
-                cart.id(),
+                id,
                 cart.id(),
                 cart.customer(),
                 cart.items(),
@@ -90,6 +129,33 @@ public record Order(
                 null,
                 cart.customer().id());
     }
+
+    /**
+     * A customer orders from the catalogue.
+     *
+     * @param customer the id of the customer, who is signed in
+     * @param email their verified mail address
+     * @param cart an id of the customer's choice; they get one order for it
+     * @param quantities the number of units of each product
+     * @param expectedTotal the total that the customer has seen; the order is refused if the catalogue gives another
+     * @param shippingAddress the destination
+     */
+    @Verb(value = "place", reply = Order.class)
+    public record Place(
+            @Subject String customer,
+            String email,
+            String cart,
+            Map<String, Integer> quantities,
+            BigDecimal expectedTotal,
+            Address shippingAddress) {}
+
+    /**
+     * Cancels a pending order.
+     *
+     * @param id the order
+     */
+    @Verb(value = "cancel", reply = Order.class)
+    public record Cancel(@Subject String id) {}
 
     /**
      * Ships a paid order.

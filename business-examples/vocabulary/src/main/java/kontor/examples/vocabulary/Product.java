@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param supplier the supplier
  * @param status whether it is sold
  * @param alerted the time of the last low-stock alert
+ * @param weight the unit weight in kilograms
  */
 @Noun(verbs = "lowStock")
 public record Product(
@@ -32,7 +33,21 @@ public record Product(
         @Indexed @AtLeast(0) long inventory,
         @Nullable Supplier supplier,
         @Indexed @Nullable Status status,
-        @Nullable Instant alerted) {
+        @Nullable Instant alerted,
+        @AtLeast(0) @Nullable BigDecimal weight) {
+    /** Creates a product whose weight is unknown. */
+    public Product(
+            String id,
+            String name,
+            @Nullable String description,
+            BigDecimal price,
+            long inventory,
+            @Nullable Supplier supplier,
+            @Nullable Status status,
+            @Nullable Instant alerted) {
+        this(id, name, description, price, inventory, supplier, status, alerted, null);
+    }
+
     /** Whether a product is sold. */
     public enum Status {
         ACTIVE,
