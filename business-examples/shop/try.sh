@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Plays a day of the shop against a running node and says what happened: catalogue, order, stock, cancellation, return,
-# refund, alert. Needs curl, and a node without keys of Stripe and Shippo, so that no money moves. Exits with 1 at the
-# first unexpected result.
+# refund, alert, a new customer. Needs curl, and a node without keys of Stripe and Shippo, so that no money moves. Exits
+# with 1 at the first unexpected result.
 #
 #   KONTOR_URL  the node's address (http://127.0.0.1:8080)
 #   KONTOR_KEY  a key, if the node requires one
@@ -18,6 +18,11 @@ address='{"name":"Ada","street1":"215 Clayton St","city":"San Francisco","state"
 cart() {
     printf '{"type":"Cart.checkout","data":{"id":"%s","customer":{"id":"c-%s","email":"%s","name":"Ada"},"items":[%s],"total":%s,"shippingAddress":%s}}' \
         "$1" "$tag" "$email" "$3" "$2" "$address"
+}
+# place CUSTOMER: orders a lamp as the page does; prints the order's id.
+place() {
+    post "{\"type\":\"Order.place\",\"data\":{\"customer\":\"$1\",\"email\":\"$1@example.com\",\"cart\":\"first\",\"quantities\":{\"$lamp\":1},\"expectedTotal\":29.90,\"shippingAddress\":$address}}" \
+        -H 'Prefer: wait=60' | grep -Eo '"result" *: *\{ *"id" *: *"[^"]+"' | cut -d'"' -f6 || fail "$1 places an order"
 }
 # tick RULE: runs a rule now; prints the run's id.
 tick() {
@@ -91,5 +96,25 @@ step "10. Ada writes to support"
 answer=$(post "{\"type\":\"Support.ask\",\"data\":{\"customer\":\"c-$tag\",\"text\":\"Where is my lamp?\"}}" -H 'Prefer: wait=60') || exit 1
 run=$(run_of "$answer" 'EcommerceBusiness\.Help\.answer') || exit 1
 until_has "the agent of the run $run has answered" "/runs/$run" '"ai\.turn"' '"state" *: *"completed"'
+
+step "11. A new customer orders from the catalogue, and pays on the sandbox's page"
+order=$(place "stranger-$tag") || exit 1
+until_has "the order waits" "/db/Order/$order" '"status" *: *"pending"' '"paymentUrl" *: *"http'
+until_mailed "stranger-$tag@example.com" order-payment
+link=$(get "/db/Order/$order" | grep -Eo '"paymentUrl" *: *"[^"]+"' | cut -d'"' -f4) || exit 1
+page=$(curl -fsSL -o /dev/null -w '%{url_effective}' "$link") || fail "$link leads to a payment page"
+curl -fsSL -o /dev/null -d action=card "$page" || fail "$page takes a card"
+until_has "it is paid and shipped" "/db/Order/$order" '"status" *: *"shipped"'
+
+step "12. A customer whose bank asks for 3-D Secure cancels instead"
+order=$(place "3ds-$tag") || exit 1
+post "{\"type\":\"Order.cancel\",\"data\":{\"id\":\"$order\"}}" >/dev/null
+until_has "the link is withdrawn" "/db/CheckoutLink/$order" '"status" *: *"cancelled"'
+until_mailed "3ds-$tag@example.com" order-cancelled
+
+step "13. An order that staff delete cannot be paid"
+order=$(place "expired-card-$tag") || exit 1
+expect 204 DELETE "/db/Order/$order"
+until_has "the link is withdrawn" "/db/CheckoutLink/$order" '"status" *: *"cancelled"'
 
 all_as_expected

@@ -27,6 +27,7 @@ import kontor.examples.vocabulary.PurchaseOrder.Line;
 import kontor.examples.vocabulary.Return;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.testkit.TestPaymentMethod;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -111,6 +112,20 @@ class CrashTest {
                     assertThat(world.entity($.Payment, "cart-1").status()).isEqualTo(Payment.Status.SUCCEEDED);
                     assertThat(world.entity($.Product, "sku-1").inventory()).isEqualTo(38);
                     assertThat(mails(world)).containsExactly("order-shipped to ada@example.com");
+                });
+    }
+
+    @Test
+    void aNewCustomerIsAskedOnceAndPaysOnce() {
+        open().givenPaymentMethod(Shop.ADA.id(), TestPaymentMethod.NONE)
+                .when($.Cart.checkout, cart("cart-1", "59.80", item("sku-1", 2)))
+                .whenPays("cart-1", TestPaymentMethod.CARD)
+                .afterCrashAtEveryStep()
+                .thenNothingFails()
+                .then(world -> {
+                    assertThat(world.charges()).hasSize(1);
+                    assertThat(mails(world))
+                            .containsExactly("order-payment to ada@example.com", "order-shipped to ada@example.com");
                 });
     }
 

@@ -45,7 +45,9 @@ class TenantPagesTest {
     }
 
     private static void screenshot(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screenshots", name + ".png")));
+        page.screenshot(new Page.ScreenshotOptions()
+                .setFullPage(true)
+                .setPath(Path.of("target", "screenshots", name + ".png")));
     }
 
     private static void checkOut(Caller staff, String cart, String customer, int lamps) {
@@ -57,10 +59,9 @@ class TenantPagesTest {
 
     @Test
     void aCustomerWatchesHerOwnOrdersAndTheStock() throws IOException {
+        var served = Files.createDirectory(folder.resolve("page"));
         var site = SimpleFileServer.createFileServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                SHOP_PAGE.toAbsolutePath().normalize(),
-                SimpleFileServer.OutputLevel.NONE);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), served, SimpleFileServer.OutputLevel.NONE);
         site.start();
         var origin = "http://localhost:" + site.getAddress().getPort();
         var conf = Files.writeString(
@@ -76,8 +77,8 @@ class TenantPagesTest {
             var key = staff.post("/keys", "{'name':'ada','roles':['customer'],'claims':{'sub':'ada'}}")
                     .at("/key");
             var page = window.page();
+            copyPage(served, node);
             page.navigate("/");
-            page.evaluate("url => document.querySelector('meta[name=kontor]').content = url", node.url());
             page.getByLabel("Your token or key").fill(key);
             button(page, "Sign in").click();
             assertThat(page.locator("#orders")).hasText("You have no orders yet.");
@@ -105,9 +106,75 @@ class TenantPagesTest {
 
             staff.post("/keys/renewed/revoke", "");
             assertThat(page.locator("#state")).containsText("Signed out");
+
+            aStrangerMakesAFirstPurchase(page, staff);
+            aCustomerLeavesThePaymentPageAndCancels(page, staff);
         } finally {
             site.stop(0);
         }
+    }
+
+    private static void copyPage(Path served, TestNode node) throws IOException {
+        for (var file : List.of("index.html", "shop.js")) {
+            Files.writeString(
+                    served.resolve(file),
+                    Files.readString(SHOP_PAGE.resolve(file)).replace("http://127.0.0.1:8080", node.url()));
+        }
+    }
+
+    private static void fillCart(Page page, Caller staff, String customer) {
+        var key = staff.post(
+                "/keys",
+                "{'name':'%1$s','roles':['customer'],'claims':{'sub':'%1$s','email':'%1$s@example.com'}}"
+                        .formatted(customer));
+        page.getByLabel("Your token or key").fill(key.at("/key"));
+        button(page, "Sign in").click();
+        assertThat(page.locator("#state")).hasText("Live");
+        button(page, "Add Desk lamp").click();
+        button(page, "Add Desk lamp").click();
+        Map.of("Name", "Grace", "Street", "1 Main St", "City", "Boston", "Postal code", "02110")
+                .forEach((label, text) -> page.getByLabel(label).fill(text));
+        assertThat(page.locator("#total")).hasText("€60.00");
+    }
+
+    private static void aStrangerMakesAFirstPurchase(Page page, Caller staff) {
+        fillCart(page, staff, "stranger");
+        screenshot(page, "shop-1-cart");
+        button(page, "Order and pay").dblclick();
+        assertThat(page.locator(".amount")).containsText("60.00");
+        screenshot(page, "shop-2-payment-page");
+
+        page.goBack();
+        assertThat(page.locator("#orders tr")).containsText("pending");
+        screenshot(page, "shop-3-pending");
+        button(page, "Pay").click();
+        button(page, "Pay by card").click();
+        heading(page, "Paid").waitFor();
+        screenshot(page, "shop-4-paid");
+
+        // The way back names the README's port, and this test's page has a free one.
+        assertThat(page.getByText("Back to the website")).hasAttribute("href", "http://127.0.0.1:8000/");
+        page.navigate("/");
+        assertThat(page.locator("#orders tr")).containsText("shipped");
+        screenshot(page, "shop-5-shipped");
+        button(page, "Sign out").click();
+    }
+
+    private static void aCustomerLeavesThePaymentPageAndCancels(Page page, Caller staff) {
+        fillCart(page, staff, "expired-card");
+        page.setViewportSize(390, 844);
+        page.getByLabel("Street").fill(" ");
+        button(page, "Order and pay").click();
+        assertThat(page.locator("#notice")).containsText("Sorry, the address needs");
+        screenshot(page, "shop-6-refused");
+        page.getByLabel("Street").fill("1 Main St");
+        button(page, "Order and pay").click();
+        button(page, "Pay by card").waitFor();
+        page.goBack();
+        button(page, "Cancel").waitFor();
+        screenshot(page, "shop-7-pending-on-a-phone");
+        button(page, "Cancel").click();
+        assertThat(page.locator("#orders tr")).containsText("cancelled");
     }
 
     private static void readsWithTheJavaClient(TestNode node, String key) {
