@@ -67,6 +67,7 @@ public final class EcommerceBusiness implements Business {
             .sends($.Order.place)
             .fixing("customer", "sub")
             .fixing("email", "email")
+            .aboutAnyId() // its rule looks for the cart among this customer's orders only
             .sends($.Order.cancel)
             .aboutOwn($.Order)
             .sends($.Support.ask)
