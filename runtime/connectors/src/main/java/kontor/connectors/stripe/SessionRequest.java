@@ -4,6 +4,7 @@ import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.AdaptivePricing;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.LineItem.PriceData;
+import com.stripe.param.checkout.SessionCreateParams.ManagedPayments;
 import com.stripe.param.checkout.SessionCreateParams.Mode;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionCreateParams.SetupIntentData;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.NewSession;
+import okhttp3.HttpUrl;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a new Checkout session. */
@@ -28,8 +30,10 @@ final class SessionRequest {
         var params = SessionCreateParams.builder()
                 .setCustomer(wanted.customer())
                 .setSuccessUrl(wanted.url() + StripeCheckout.RETURNED)
-                .setCancelUrl(wanted.page().returnUrl())
+                .setCancelUrl(encoded(wanted.page().returnUrl()))
                 .setExpiresAt(expiry(wanted.expires(), now))
+                // Some accounts have this on by default. It makes Stripe the seller, which adds its own tax.
+                .setManagedPayments(ManagedPayments.builder().setEnabled(false).build())
                 .putAllMetadata(metadata);
         if (wanted.amount() == null) {
             return params.setMode(Mode.SETUP)
@@ -56,6 +60,12 @@ final class SessionRequest {
                 // The account's settings must not change the amount or the currency.
                 .setAdaptivePricing(AdaptivePricing.builder().setEnabled(false).build())
                 .build();
+    }
+
+    // Stripe takes only ASCII in a URL.
+    private static @Nullable String encoded(@Nullable String url) {
+        var parsed = url == null || url.matches("\\p{ASCII}*") ? null : HttpUrl.parse(url);
+        return parsed == null ? url : parsed.toString();
     }
 
     private static String name(NewSession wanted) {
