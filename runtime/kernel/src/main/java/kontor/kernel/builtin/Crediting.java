@@ -4,17 +4,13 @@ import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.refuse;
-import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import kontor.sdk.builtin.$;
-import kontor.sdk.builtin.CheckoutLink.Advance;
-import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Invoice;
-import kontor.sdk.builtin.Payment;
 
 /**
  * Issues a credit note. It is offset against its invoice if that has not been charged or has been refunded, and stays open for a refund otherwise.
@@ -39,7 +35,8 @@ final class Crediting {
         var draft = notes.next(newId(), wanted, LocalDate.ofInstant(now(), ZoneOffset.UTC));
         var note = Numbering.store(draft, wanted.series() == null ? invoice.series() : wanted.series());
         var credited = leave(invoice, notes.amountLeft().add(note.amount()));
-        var charged = db.find($.Payment, invoice.id()).map(Crediting::current).filter(Crediting::mayBeTaken);
+        var charged =
+                db.find($.Payment, invoice.id()).map(PaymentProgress::current).filter(PaymentProgress::mayBeTaken);
         boolean owesRefund = charged.map(payment ->
                         payment.amount().subtract(Charging.refunded(payment)).compareTo(credited.amountAfterCredits())
                                 > 0)
@@ -57,17 +54,5 @@ final class Crediting {
     private static Invoice leave(Invoice invoice, BigDecimal left) {
         return db.update(
                 $.Invoice, invoice.id(), $.Invoice.credited.to(invoice.amount().subtract(left)));
-    }
-
-    // A checkout link stops asking for the earlier amount, or finds that it has been paid.
-    static Payment current(Payment payment) {
-        return payment.link() == null || payment.status() == Payment.Status.SUCCEEDED
-                ? payment
-                : send($.CheckoutLink.advance, Advance.of(payment.id(), Reason.LOOK))
-                        .payment();
-    }
-
-    static boolean mayBeTaken(Payment payment) {
-        return Charging.settled(payment) || Charging.isInFlight(payment);
     }
 }

@@ -120,7 +120,7 @@ final class DisputeChecks {
         }
         return Optional.ofNullable(seen.payment())
                 .flatMap(id -> db.find($.Payment, id))
-                .map(Crediting::current)
+                .map(PaymentProgress::current)
                 .filter(payment -> intent.equals(payment.intent()) || Charging.isInFlight(payment))
                 .or(() -> db.find($.Payment, intent))
                 .or(() -> scanFor(intent))

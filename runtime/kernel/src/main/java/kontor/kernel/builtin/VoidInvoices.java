@@ -24,7 +24,10 @@ final class VoidInvoices {
 
     /** Whether an invoice is void by now; false in a run of an earlier release that has not read it at this point. */
     static boolean isVoid(String id) {
-        return Run.current().mayFind() && db.find($.Invoice, id).filter(invoice -> invoice.status() == Invoice.Status.VOID).isPresent();
+        return Run.current().mayFind()
+                && db.find($.Invoice, id)
+                        .filter(invoice -> invoice.status() == Invoice.Status.VOID)
+                        .isPresent();
     }
 
     /** Refuses to collect an invoice that replaces one whose money the business still has, or may get. */
@@ -57,7 +60,9 @@ final class VoidInvoices {
                 .map(Payment::id)
                 .filter(id -> id.matches(Pattern.quote(first) + "(~\\d+)?"))
                 .forEach(ids::add);
-        db.list($.Invoice, where($.Invoice.account.is(invoice.account()), $.Invoice.period.is(invoice.period()))).stream()
+        db
+                .list($.Invoice, where($.Invoice.account.is(invoice.account()), $.Invoice.period.is(invoice.period())))
+                .stream()
                 .filter(other -> other.status() == Invoice.Status.VOID)
                 .forEach(other -> ids.add(other.id()));
         ids.remove(invoice.id());
@@ -68,11 +73,20 @@ final class VoidInvoices {
     private static @Nullable Payment paid(String id, @Nullable Invoice invoice) {
         return db.find($.Payment, id)
                 .filter(payment -> payment.order() == null)
-                .map(Crediting::current)
-                .filter(Crediting::mayBeTaken)
+                .map(PaymentProgress::current)
+                .filter(PaymentProgress::mayBeTaken)
                 .orElse(
                         invoice != null && Boolean.TRUE.equals(invoice.paidBeforeVoid())
-                                ? Charging.with(Charging.wanted(invoice), Payment.Status.SUCCEEDED, null, null, null)
+                                ? new Payment(
+                                        id,
+                                        invoice.account(),
+                                        id,
+                                        null,
+                                        invoice.amount(),
+                                        Payment.Status.SUCCEEDED,
+                                        null,
+                                        null,
+                                        invoice.currency())
                                 : null);
     }
 
@@ -80,7 +94,8 @@ final class VoidInvoices {
     private static BigDecimal repaid(String id) {
         return db.list($.Refund, where($.Refund.order.is(id))).stream()
                 .filter(refund -> refund.status() == Refund.Status.SUCCEEDED
-                        || (refund.status() == Refund.Status.DUE && (refund.reference() != null || refund.error() == null)))
+                        || (refund.status() == Refund.Status.DUE
+                                && (refund.reference() != null || refund.error() == null)))
                 .map(Refund::amount)
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
