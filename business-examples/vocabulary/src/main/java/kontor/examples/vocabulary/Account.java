@@ -44,7 +44,9 @@ public record Account(
     public enum Status {
         TRIAL,
         ACTIVE,
-        CANCELLED
+        CANCELLED,
+        /** It would be active, but has an overdue {@link Debt}. */
+        SUSPENDED
     }
 
     /**

@@ -1,0 +1,139 @@
+package kontor.examples.patterns;
+
+import static kontor.examples.vocabulary.Account.Status.ACTIVE;
+import static kontor.examples.vocabulary.Account.Status.SUSPENDED;
+import static kontor.examples.vocabulary.Debt.Status.DUE;
+import static kontor.examples.vocabulary.Debt.Status.OVERDUE;
+import static kontor.examples.vocabulary.Debt.Status.SETTLED;
+import static kontor.sdk.Do.*;
+
+import java.util.List;
+import kontor.examples.vocabulary.$;
+import kontor.examples.vocabulary.Account;
+import kontor.examples.vocabulary.Debt;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
+import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.CheckoutLink.Request;
+import kontor.sdk.builtin.Email.Mail;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+
+/** Dunning: collects every invoice whose payment has failed, and suspends its account while it is overdue. */
+public final class Dunning implements Business {
+    // Ask the customer after each failure. The link stays the same.
+    final Rule remind = on($.Payment.failed, payment -> {
+                if (isOwed(payment.id())) {
+                    db.tryCreate($.Debt, new Debt(payment.id(), payment.account(), DUE));
+                    askToPay(payment.id(), "invoice-unpaid");
+                }
+            })
+            .when(payment -> payment.invoice() != null);
+
+    // Charge again after 3, 7 and 14 days
+    final Rule retry = on($.Debt.created, debt -> {
+        for (var pause : List.of(3, 4, 7)) {
+            if (isOwed(debt.id())) {
+                sleep(days(pause));
+                charge(debt);
+            }
+        }
+        // A bank takes days to decide on a debit.
+        for (int day = 0; day < 30 && isPending(debt); day++) {
+            sleep(days(1));
+        }
+        if (isOwed(debt.id())) {
+            db.tryUpdate($.Debt, debt.id(), where($.Debt.status.is(DUE)), $.Debt.status.to(OVERDUE));
+        }
+        send($.Debt.review, new Debt.Review(debt.account()));
+    });
+
+    // A new payment method pays the debts
+    final Rule newMethod = on($.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
+            .when(link -> link.status() == CheckoutLink.Status.SAVED);
+
+    final Rule settled =
+            on($.Invoice.updated, invoice -> reviewIfInDebt(invoice.account())).when(invoice -> !isOwed(invoice));
+
+    final Rule deleted = on($.Invoice.deleted, invoice -> reviewIfInDebt(invoice.account()));
+
+    // Subscribing again does not end a debt
+    final Rule returned = on($.Account.status.becomes(ACTIVE), account -> reviewIfInDebt(account.id()));
+
+    // One rule suspends and restores, so that an account's invoices take turns.
+    final Rule review = on($.Debt.review, wanted -> {
+                for (var debt : debtsOf(wanted.account())) {
+                    if (!isOwed(debt.id())) {
+                        db.update($.Debt, debt.id(), $.Debt.status.to(SETTLED));
+                    }
+                }
+                var overdue = db.list($.Debt, where($.Debt.account.is(wanted.account()), $.Debt.status.is(OVERDUE)));
+                if (overdue.isEmpty() && move(wanted.account(), SUSPENDED, ACTIVE)) {
+                    send($.Email.send, Mail.to(addressOf(wanted.account()), "account-restored"));
+                } else if (!overdue.isEmpty() && move(wanted.account(), ACTIVE, SUSPENDED)) {
+                    overdue.forEach(debt -> askToPay(debt.id(), "account-suspended"));
+                }
+            })
+            .inOrder();
+
+    // Nobody can pay what is not owed
+    final Rule withdraw = on($.Debt.status.becomes(SETTLED), debt -> {
+        if (db.find($.CheckoutLink, debt.id()).filter(CheckoutLink::isOpen).isPresent()) {
+            send($.CheckoutLink.cancel, new CheckoutLink.Cancel(debt.id()));
+        }
+    });
+
+    /** Money that needs attention. */
+    static final class Incidents {
+        // A business that takes orders refunds those itself.
+        final Rule unexpected = on($.Payment.unexpected, paid -> {
+            if (db.find($.CheckoutLink, paid.link()).filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE).isPresent()) {
+                send($.Refund.process, paid.refund());
+            }
+        });
+    }
+
+    private static void askToPay(String invoice, String template) {
+        var link = send($.CheckoutLink.request, Request.forInvoice(invoice).savingMethod().until(in(months(36))));
+        if (link.isOpen()) {
+            send($.Email.send, Mail.to(addressOf(link.account()), template).with("link", link));
+        }
+    }
+
+    private static void charge(Debt debt) {
+        if (isOwed(debt.id())) {
+            send($.Payment.charge, new Payment.Charge(debt.id()));
+        }
+    }
+
+    private static void reviewIfInDebt(String account) {
+        if (!debtsOf(account).isEmpty()) {
+            send($.Debt.review, new Debt.Review(account));
+        }
+    }
+
+    private static boolean move(String account, Account.Status from, Account.Status to) {
+        return db.tryUpdate($.Account, account, where($.Account.status.is(from)), $.Account.status.to(to)).isPresent();
+    }
+
+    private static List<Debt> debtsOf(String account) {
+        return db.list($.Debt, where($.Debt.account.is(account), $.Debt.status.not(SETTLED)));
+    }
+
+    private static boolean isPending(Debt debt) {
+        return db.get($.Payment, debt.id()).status() == Payment.Status.DUE;
+    }
+
+    private static boolean isOwed(String invoice) {
+        return db.find($.Invoice, invoice).filter(found -> isOwed(found)).isPresent();
+    }
+
+    // Stripe refuses less than 0.50, so the customer could not pay it.
+    private static boolean isOwed(Invoice invoice) {
+        return invoice.status() == Invoice.Status.OPEN && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0;
+    }
+
+    private static String addressOf(String account) {
+        return db.find($.Account, account).map(Account::address).orElse(account);
+    }
+}
