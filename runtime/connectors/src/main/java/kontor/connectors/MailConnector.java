@@ -1,8 +1,10 @@
 package kontor.connectors;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import kontor.kernel.builtin.Composed;
 import kontor.kernel.builtin.Handed;
@@ -14,7 +16,9 @@ import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TaskNotice;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends mail through an SMTP server. If a crash causes a delivery to be sent twice, both copies have the same Message-ID, by
@@ -29,6 +33,8 @@ public final class MailConnector implements Connector {
     private final Renderer templates;
     private final @Nullable MailServer server;
     private final TaskMails tasks;
+    private final @Nullable UnsubscribeLinks unsubscribing;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /**
      * Creates the connector. Fails with KON-4003 if the sender is not a valid address or a user has no password, since every mail
@@ -48,6 +54,17 @@ public final class MailConnector implements Connector {
 
     /** Creates the connector of a node that puts links into the mails of tasks. */
     public MailConnector(Renderer templates, @Nullable MailSettings settings, TaskMails.@Nullable Links links) {
+        this(templates, settings, links, null);
+    }
+
+    /** Creates the connector of a node that also serves unsubscribe links. */
+    @ApiStatus.Internal
+    public MailConnector(
+            Renderer templates,
+            @Nullable MailSettings settings,
+            TaskMails.@Nullable Links links,
+            @Nullable UnsubscribeLinks unsubscribing) {
+        this.unsubscribing = unsubscribing;
         this.tasks = new TaskMails(links);
         this.templates = templates;
         this.server = settings == null ? null : new MailServer(settings);
@@ -55,7 +72,7 @@ public final class MailConnector implements Connector {
 
     @Override
     public boolean reads(String operation) {
-        return operation.equals("compose");
+        return operation.equals("compose") || operation.equals("link");
     }
 
     @Override
@@ -64,7 +81,8 @@ public final class MailConnector implements Connector {
     }
 
     /**
-     * {@code compose}: an {@link Email.Mail} to a {@link Composed}; {@code deliver}: a {@link Delivery} to a {@link Handed}.
+     * {@code compose}: an {@link Email.Mail} to a {@link Composed}; {@code deliver}: a {@link Delivery} to a {@link Handed};
+     * {@code link}: an {@link Email.Unsubscribed} to the URL that sends it, which is empty if the node has no address.
      * Refused with KON-4001 (neither template nor text), KON-4002 (another operation), KON-4012 (the unsubscribe URL), KON-4101
      * to 4104 (the template).
      */
@@ -73,7 +91,8 @@ public final class MailConnector implements Connector {
         return switch (operation) {
             case "compose" -> Json.of(compose(given(request, Email.Mail.class)));
             case "deliver" -> Json.of(deliver(given(request, Delivery.class)));
-            default -> throw Connector.unknownOperation(NAME, operation, "compose, deliver");
+            case "link" -> Json.of(link(given(request, Email.Unsubscribed.class)));
+            default -> throw Connector.unknownOperation(NAME, operation, "compose, deliver, link");
         };
     }
 
@@ -86,11 +105,29 @@ public final class MailConnector implements Connector {
         return Objects.requireNonNull(Json.as(request, type));
     }
 
+    private String link(Email.Unsubscribed event) {
+        if (unsubscribing != null) {
+            return unsubscribing.stored(event);
+        }
+        if (!hasWarned.getAndSet(true)) {
+            LoggerFactory.getLogger(MailConnector.class)
+                    .warn(
+                            "{} mails to the list '{}' are sent without an unsubscribe link; set kontor.http.public-url (KONTOR_PUBLIC_URL)",
+                            Code.NO_UNSUBSCRIBE_LINK.id(),
+                            event.list());
+        }
+        return "";
+    }
+
     private Composed compose(Email.Mail mail) {
         checkUnsubscribe(mail.unsubscribe());
         var state = server == null ? Delivery.State.HELD : Delivery.State.QUEUED;
         if (mail.template() != null) {
-            Map<String, Object> data = mail.data() == null ? Map.of() : mail.data();
+            var data = new HashMap<String, @Nullable Object>(mail.data() == null ? Map.of() : mail.data());
+            if (mail.unsubscribeFrom() != null) {
+                // A template that shows the link must also work on a node that has none.
+                data.putIfAbsent("listUnsubscribe", null);
+            }
             var rendered = templates.render(mail.template(), data);
             var subject = mail.subject() == null ? rendered.subject() : mail.subject();
             return new Composed(subject, rendered.text(), rendered.html(), state);
@@ -110,8 +147,8 @@ public final class MailConnector implements Connector {
     }
 
     // The URL is put into a header verbatim, so it must not contain anything that ends the header or the URL.
-    private static void checkUnsubscribe(@Nullable String url) {
-        if (url != null && !ONE_CLICK.matcher(url).matches()) {
+    private void checkUnsubscribe(@Nullable String url) {
+        if (url != null && !ONE_CLICK.matcher(url).matches() && (unsubscribing == null || !unsubscribing.isOwn(url))) {
             throw new KontorException(
                     Code.INVALID_UNSUBSCRIBE_ADDRESS,
                     "the unsubscribe URL is '" + url + "'; expected something like"
@@ -120,6 +157,8 @@ public final class MailConnector implements Connector {
     }
 
     private Handed deliver(Delivery delivery) throws InterruptedException {
-        return server == null ? Handed.held() : server.deliver(tasks.signed(delivery));
+        return server == null
+                ? Handed.held()
+                : server.deliver(tasks.signed(unsubscribing == null ? delivery : unsubscribing.signed(delivery)));
     }
 }

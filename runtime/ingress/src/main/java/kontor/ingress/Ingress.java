@@ -32,6 +32,7 @@ import kontor.ingress.routes.entities.HistoryRoutes;
 import kontor.ingress.routes.entities.ImportRoutes;
 import kontor.ingress.routes.entities.SearchRoutes;
 import kontor.ingress.routes.entities.TransactionRoutes;
+import kontor.ingress.routes.entities.UnsubscribeRoutes;
 import kontor.ingress.routes.entities.VerbRoutes;
 import kontor.ingress.routes.entities.VerifyRoutes;
 import kontor.ingress.routes.entities.WriteRoutes;
@@ -310,6 +311,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new FileRoutes(context).routes());
         if (signatures != null) {
             routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
+            routes.addAll(new UnsubscribeRoutes(context, signatures.signer(), anonymous).routes());
         }
         routes.addAll(new CheckoutRoutes(context, anonymous).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());

@@ -201,8 +201,11 @@ public final class KontorNode implements AutoCloseable {
             NodeConfig config, Renderer templates, Embedder embedder, NodeParts parts, TaskSignatures signatures) {
         var settings = config.connectors();
         var connectors = new ArrayList<>(parts.vendors().connectors());
-        connectors.add(
-                new MailConnector(templates, settings.mail(), parts.links().forMails(signatures)));
+        connectors.add(new MailConnector(
+                templates,
+                settings.mail(),
+                parts.links().forMails(signatures),
+                parts.links().forLists(signatures.signer())));
         connectors.add(new SlackConnector(settings.slack()));
         connectors.add(new KeysConnector());
         connectors.add(parts.webhooks().connector());

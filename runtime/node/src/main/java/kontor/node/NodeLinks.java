@@ -1,7 +1,10 @@
 package kontor.node;
 
 import kontor.connectors.TaskMails;
+import kontor.connectors.UnsubscribeLinks;
+import kontor.kernel.access.Signer;
 import kontor.kernel.access.TaskSignatures;
+import kontor.kernel.access.UnsubscribeSignatures;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
@@ -30,6 +33,14 @@ final class NodeLinks {
         }
         var readInConsole = !config.production() && config.connectors().mail() == null;
         return new TaskMails.Links(this::address, signatures, PekkoNode.CLOCK, readInConsole);
+    }
+
+    /** Returns how mails to a list get their links; null if they have none. */
+    @Nullable
+    UnsubscribeLinks forLists(Signer signer) {
+        return hasAddress()
+                ? new UnsubscribeLinks(this::address, new UnsubscribeSignatures(signer), !config.production())
+                : null;
     }
 
     private boolean hasAddress() {

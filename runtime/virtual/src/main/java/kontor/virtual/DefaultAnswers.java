@@ -52,6 +52,8 @@ public final class DefaultAnswers {
     private static JsonNode other(Call call) {
         return switch (call.connector() + "." + call.operation()) {
             case "email.compose" -> mail(call.request());
+            case "email.link" ->
+                Json.of("https://kontor.invalid/unsubscribe/" + Ids.hash("rehearsed", Json.text(call.request())));
             case "slack.compose" -> composed(null, call.request().path("text").asText());
             case "email.deliver", "slack.deliver" -> Json.object().put("outcome", "sent");
             case "keys.generate" -> key(call);

@@ -28,10 +28,15 @@ public final class AnonymousLimit {
 
     /** Counts a call, and returns its refusal (KON-1429) if it is over the limit. */
     public Optional<Reply> refusal(Call call) {
+        return refusal(network(call.remote()));
+    }
+
+    /** Does the same for a caller who is known by something other than an address. */
+    public Optional<Reply> refusal(String caller) {
         if (rate == null) {
             return Optional.empty();
         }
-        var allowance = take(network(call.remote()), rate);
+        var allowance = take(caller, rate);
         if (allowance.allowed()) {
             return Optional.empty();
         }

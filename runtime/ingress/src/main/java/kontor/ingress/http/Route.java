@@ -59,8 +59,8 @@ public record Route(String method, String pattern, Doc doc, Handler handler, Req
             @Nullable Class<?> response) {}
 
     /** First path segments that accept any query: probes and browsers add one, and a business's API has its own. */
-    private static final Set<String> ANY_QUERY =
-            Set.of("", "api", "console", "decide", "health", "metrics", "openapi.json", "pay", "webhooks");
+    private static final Set<String> ANY_QUERY = Set.of(
+            "", "api", "console", "decide", "health", "metrics", "openapi.json", "pay", "unsubscribe", "webhooks");
 
     /** Refuses a query parameter that this route does not declare. */
     public void checkQuery(Call call) {

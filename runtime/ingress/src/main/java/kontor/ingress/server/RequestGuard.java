@@ -78,7 +78,11 @@ public final class RequestGuard {
         var area = call.path().getFirst();
         var isFileLink =
                 area.equals("files") && route != null && !route.access().needsCredential();
-        if (area.equals("webhooks") || area.equals(TaskSignatures.AREA) || area.equals("pay") || isFileLink) {
+        if (area.equals("webhooks")
+                || area.equals(TaskSignatures.AREA)
+                || area.equals("pay")
+                || area.equals("unsubscribe")
+                || isFileLink) {
             // The route checks a signature or token, so its caller may also come through a tunnel to an open node.
             rateLimiter.count(call::remote);
             return;

@@ -29,6 +29,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.http.Router;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.metrics.PrometheusMetrics;
+import kontor.kernel.access.UnsubscribeSignatures;
 import kontor.kernel.message.TraceContext;
 import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.KontorException;
@@ -272,8 +273,9 @@ public final class RequestHandler implements Filter {
     // --- writing
 
     private void write(RoutedReply routed, ServerRequest request, RoutingResponse response, Body body) {
-        var isForBuyer = request.prologue().uriPath().rawPath().startsWith(StripeCheckout.PATH);
-        var reply = (isForBuyer ? PublicPage.insteadOfProblem(routed.reply) : routed.reply).uncachedByDefault();
+        var path = request.prologue().uriPath().rawPath();
+        var isPage = path.startsWith(StripeCheckout.PATH) || path.startsWith(UnsubscribeSignatures.PATH);
+        var reply = (isPage ? PublicPage.insteadOfProblem(routed.reply) : routed.reply).uncachedByDefault();
         var headOnly = request.prologue().method().text().equals("HEAD");
         var isHttp1 = request.prologue().protocolVersion().startsWith("1");
         var closes = isHttp1

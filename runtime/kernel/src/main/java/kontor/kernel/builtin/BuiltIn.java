@@ -47,11 +47,23 @@ public final class BuiltIn implements Business {
     static final class Mail {
         final Rule send = on($.Email.send, mail -> {
             if (mail.to() != null) {
-                queue("email", mail.to(), mail.template(), mail);
+                queue("email", mail.to(), mail.template(), withUnsubscribeLink(mail));
             } else {
                 toEverybody(mail, everybody(mail));
             }
         });
+
+        private static Email.Mail withUnsubscribeLink(Email.Mail mail) {
+            if (mail.unsubscribeFrom() instanceof String list
+                    && mail.unsubscribe() == null
+                    && mail.data() != null
+                    && mail.data().get("person") instanceof Map<?, ?> person
+                    && person.get("id") instanceof String id) {
+                var link = Run.current().call("email", "link", new Email.Unsubscribed(id, list), String.class);
+                return link.isEmpty() ? mail : mail.unsubscribe(link);
+            }
+            return mail;
+        }
 
         private static Audience.Query everybody(Email.Mail mail) {
             if (mail.audience() == null) {

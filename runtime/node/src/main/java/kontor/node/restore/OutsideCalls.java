@@ -54,6 +54,7 @@ final class OutsideCalls {
             "rates",
             "webhooks",
             "email.compose",
+            "email.link",
             "slack.compose",
             "stripe.accountStatus",
             "stripe.paymentStatus",

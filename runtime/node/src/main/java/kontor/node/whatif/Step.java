@@ -15,7 +15,14 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
 
     /** Calls that belong to another effect, or reach nobody. */
     private static final Set<String> INTERNAL = Set.of(
-            "email.deliver", "slack.deliver", "rates.take", "keys.generate", "keys.token", "keys.code", "ai.tool");
+            "email.link",
+            "email.deliver",
+            "slack.deliver",
+            "rates.take",
+            "keys.generate",
+            "keys.token",
+            "keys.code",
+            "ai.tool");
 
     static Step of(StepRecord step) {
         return new Step(step.index(), StepKind.of(step), step.target(), StepArguments.without(step), step.hash());

@@ -9,6 +9,7 @@ import java.util.Map;
 import kontor.sdk.Audience;
 import kontor.sdk.Noun;
 import kontor.sdk.StoredFile;
+import kontor.sdk.Subject;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public interface Email {
             @Nullable Map<String, Object> data,
             @Nullable List<StoredFile> attachments) {
         private static final String LIST_UNSUBSCRIBE = "listUnsubscribe";
+        private static final String LIST = "kontorList";
 
         /** Creates a mail without attachments. */
         public Mail(
@@ -116,6 +118,28 @@ public interface Email {
             return with(LIST_UNSUBSCRIBE, url);
         }
 
+        /**
+         * Returns a copy of a mail to an audience with an unsubscribe link that the node serves. Using the link sends
+         * {@code $.Email.unsubscribed}, whose rule must take the member out of the audience.
+         *
+         * <p>Templates see the link as {@code listUnsubscribe}. If the text lacks it, it is appended when the mail is sent. In
+         * production, a node without {@code http.public-url} warns, and sends the mail without a link.
+         *
+         * @param list the name by which the event tells your mailings apart: up to 64 letters, digits, dashes and underscores
+         */
+        public Mail unsubscribeFrom(String list) {
+            if (audience == null || !list.matches("[\\w-]{1,64}")) {
+                throw new IllegalArgumentException("unsubscribeFrom('" + list + "') needs a mail to an Audience,"
+                        + " and a name of up to 64 letters, digits, dashes and underscores");
+            }
+            return with(LIST, list);
+        }
+
+        /** Returns the list that {@link #unsubscribeFrom(String)} has named, or null. */
+        public @Nullable String unsubscribeFrom() {
+            return data != null && data.get(LIST) instanceof String list ? list : null;
+        }
+
         /** Returns the URL for one-click unsubscription, or null if there is none. */
         public @Nullable String unsubscribe() {
             var url = data == null ? null : data.get(LIST_UNSUBSCRIBE);
@@ -135,4 +159,13 @@ public interface Email {
             return Character.toLowerCase(name.charAt(0)) + name.substring(1);
         }
     }
+
+    /**
+     * A reader has used the link of {@link Mail#unsubscribeFrom(String)}. Each use sends it again.
+     *
+     * @param id the id of the audience's member, who may have been deleted since
+     * @param list the list that the mail has named
+     */
+    @Verb("unsubscribed")
+    record Unsubscribed(@Subject String id, String list) {}
 }
