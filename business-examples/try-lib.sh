@@ -87,6 +87,13 @@ until_mailed() {
         -G --data-urlencode "where={\"to\":\"$1\",\"template\":\"$2\"}"
 }
 
+# link_to ADDRESS AREA: the path of a link under /AREA/ in a mail to that address.
+link_to() {
+    local mails=(-G --data-urlencode "where={\"to\":\"$1\"}")
+    until_has "$1 has a link to /$2" /db/Delivery "/$2/" -- "${mails[@]}" >&2
+    get /db/Delivery "${mails[@]}" | grep -Eo "/$2/[A-Za-z0-9_/-]+" | sed -n 1p
+}
+
 # until_posted CHANNEL TEXT: waits for a note to this channel that contains this text.
 until_posted() {
     until_has "a note to the channel $1: $2" /db/Delivery "\"to\" *: *\"$1\"" -- \

@@ -37,6 +37,11 @@
       <artifactId>kontor-connectors</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

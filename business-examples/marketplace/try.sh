@@ -90,6 +90,8 @@ post "{\"type\":\"Purchase.initiated\",\"data\":{\"id\":\"d-$tag\",\"content\":\
 until_mailed "$poor" purchase-declined
 expect 404 GET "/db/License/d-$tag" >/dev/null
 say "there is no licence d-$tag"
+link=$(link_to "$poor" pay) || exit 1
+say "another card can pay for it at $url$link"
 
 step "8. Thirty days later (we wake the run)"
 answer=$(get "/events/License.created%2Fp-$tag%2F1") || exit 1
@@ -100,5 +102,7 @@ step "9. Subscribers get the most viewed content"
 expect 201 POST /db/Person "${json[@]}" -d "{\"id\":\"$reader\",\"email\":\"$reader@example.com\",\"subscription\":\"paid\"}" >/dev/null
 expect '2??' POST /schedules/ContentMarketplace.Revenue.promote/run >/dev/null
 until_mailed "$reader@example.com" trending-content
+expect 200 POST "$(link_to "$reader@example.com" unsubscribe)" -d List-Unsubscribe=One-Click >/dev/null
+until_has "Ann has unsubscribed" "/db/Person/$reader" '"leftPromotions" *: *"20'
 
 all_as_expected

@@ -58,4 +58,18 @@ step "5. The same article is approved again: nobody gets it twice"
 approve "two-$tag"
 count "two mails about it, as before" 2 Delivery "{\"subject\":\"Extra $tag\",\"to\":{\"\$in\":[\"ada-$tag@example.com\",\"bob-$tag@example.com\"]}}"
 
+step "6. Bob unsubscribes with one click"
+expect 200 POST "$(link_to "bob-$tag@example.com" unsubscribe)" -d List-Unsubscribe=One-Click >/dev/null
+count "he has no subscription" 0 Person "{\"id\":\"bob-$tag\",\"subscription\":\"free\"}"
+
+step "7. Eve subscribes, confirms her address, and asks for the paid edition"
+eve=eve-$tag@example.com
+asks() { post "{\"type\":\"Person.subscribes\",\"data\":{\"email\":\"$eve\",\"subscription\":\"$1\"}}" >/dev/null; }
+asks free
+expect 200 POST "$(link_to "$eve" decide)" -d outcome=yes >/dev/null
+until_has "she gets the free edition" "/db/Person/$eve" '"subscription" *: *"free"'
+asks paid
+link=$(link_to "$eve" pay) || exit 1
+say "her first month begins when she saves a card at $url$link"
+
 all_as_expected

@@ -28,15 +28,18 @@ import kontor.sdk.Audience;
 import kontor.sdk.Business;
 import kontor.sdk.Found;
 import kontor.sdk.Question;
+import kontor.sdk.Retry;
 import kontor.sdk.Rule;
 import kontor.sdk.api.StripeApi.NewAccountLink;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Email.Mail;
 import org.jspecify.annotations.Nullable;
 
 /** Creator Platform: creators, moderation, search, purchases and prices. */
 public final class ContentMarketplace implements Business {
     static final String moderators = "moderators@creator-platform.example";
-    static final Audience<Person> subscribers = Audience.of($.Person, $.Person.email, $.Person.subscription.exists());
+    static final Audience<Person> subscribers = Audience.of(
+            $.Person, $.Person.email, $.Person.subscription.exists().and($.Person.leftPromotions.missing()));
     static final BigDecimal usualPrice = money("4.99");
 
     @Override
@@ -141,11 +144,23 @@ public final class ContentMarketplace implements Business {
         final Rule payouts = every(
                 $.Daily,
                 () -> each($.Payout, where($.Payout.status.is(DUE)), due -> {
-                    var transfer = Sale.transfer(due.creator(), due.amount(), Sale.payment(due.id()));
-                    if (transfer != null) {
-                        db.update($.Payout, due.id(), $.Payout.status.to(PAID), $.Payout.transfer.to(transfer));
-                    }
+                    send($.Payout.pay, new Payout.Pay(due.id(), due.creator(), due.amount()));
                 }));
+
+        // Only this rule transfers. It keeps its turn until Stripe has answered, so no share is sent twice.
+        final Rule pay = on($.Payout.pay, wanted -> {
+                    undo(() -> send($.Payout.attempted, new Payout.Attempted(wanted.id(), true)));
+                    var share = db.find($.Payout, wanted.id()).orElse(wanted.due());
+                    if (share.status() == DUE) {
+                        Sale.transfer(share)
+                                .ifPresent(transfer -> db.upsert(
+                                        $.Payout,
+                                        new Payout(share.id(), share.creator(), share.amount(), PAID, transfer)));
+                    }
+                    send($.Payout.attempted, new Payout.Attempted(share.id(), false));
+                })
+                .retry(new Retry(1_000_000, seconds(1), minutes(20)))
+                .inOrder();
     }
 
     // Buyer experience
@@ -175,50 +190,55 @@ public final class ContentMarketplace implements Business {
         // Purchase content
         final Rule purchase = on($.Purchase.initiated, purchase -> {
                     // A repeated purchase is not charged again
-                    if (Sale.isMade(purchase)) {
+                    if (Sale.isRepeated(purchase)) {
                         return;
                     }
-                    var content = Sale.of(purchase);
-                    var download =
-                            content.file() == null ? null : content.file().link(days(30));
+                    var offered = Sale.of(purchase);
+                    var sale = Sale.begin(purchase, offered);
+                    undo(() -> sale.withdraw());
 
-                    // Process payment
-                    var payment = api.stripe.createPaymentIntent(purchase.amount(), purchase.buyer());
-
-                    if (payment.succeeded()) {
-                        undo(() -> api.stripe.refund(payment.id(), purchase.amount()));
-
-                        // Grant access to content
-                        db.create($.License, Sale.licence(purchase, payment));
-                        undo(() -> db.delete($.License, purchase.id()));
-                        db.update($.Content, content.id(), $.Content.purchases.plus(1));
-                        undo(() -> db.update($.Content, content.id(), $.Content.purchases.minus(1)));
-
-                        // Pay creator (85% revenue share)
-                        var share = cents(purchase.amount().multiply(money("0.85")));
-                        var transfer = Sale.transfer(content.creator(), share, payment.id());
-                        var status = transfer == null ? DUE : PAID;
-                        db.upsert($.Payout, new Payout(purchase.id(), content.creator(), share, status, transfer));
+                    // Process payment: with the saved method, or else through a link
+                    var link = send($.CheckoutLink.request, sale.request());
+                    if (link.isOpen()) {
+                        sale.tell(link);
                     }
+                    var payment = link.outcome();
+                    if (!payment.isPaid()) {
+                        if (payment.status() == CheckoutLink.Status.FAILED) {
+                            sale.tell(payment);
+                        }
+                        return;
+                    }
+
+                    // Days may have passed
+                    var content = db.find($.Content, offered.id()).orElse(null);
+                    if (content == null || content.status() == REJECTED) {
+                        sale.withdraw();
+                        return;
+                    }
+                    var download = Sale.download(content);
+
+                    // Grant access to content
+                    if (!db.tryCreate($.License, sale.licence(payment))) {
+                        return;
+                    }
+                    undo(() -> db.delete($.License, purchase.id()));
+                    db.update($.Content, content.id(), $.Content.purchases.plus(1));
+                    undo(() -> db.update($.Content, content.id(), $.Content.purchases.minus(1)));
+
+                    // Pay creator (85% revenue share)
+                    var share = cents(Objects.requireNonNull(payment.amount()).multiply(money("0.85")));
+                    Sale.payOrOwe(new Payout.Pay(purchase.id(), content.creator(), share));
 
                     // Send confirmation
-                    var template = payment.succeeded() ? "purchase-confirmation" : "purchase-declined";
-                    addressOf(purchase.buyer())
-                            .ifPresent(address -> send(
-                                    $.Email.send,
-                                    Mail.to(address, template, Teaser.of(content), payment)
-                                            .with("purchase", purchase)));
-                    if (payment.succeeded() && download != null) {
-                        addressOf(purchase.buyer())
-                                .ifPresent(address -> send(
-                                        $.Email.send,
-                                        Mail.text(
-                                                address,
-                                                "Your download",
-                                                "This link is valid for 30 days:\n" + download)));
-                    }
+                    sale.tell(payment);
+                    download.ifPresent(url -> sale.write("Your download", "This link is valid for 30 days:\n" + url));
                 })
                 .inOrder();
+
+        // Give back money that no purchase waits for
+        final Rule unexpected = on($.Payment.unexpected, paid -> send($.Refund.process, paid.refund()))
+                .when(paid -> paid.link().startsWith(Sale.PAYMENTS));
 
         // Expire 30-day licences
         final Rule expiry = on($.License.created, license -> {
@@ -263,9 +283,22 @@ public final class ContentMarketplace implements Business {
 
             if (!trending.isEmpty()) {
                 var content = trending.stream().map(Teaser::of).toList();
-                send($.Email.send, Mail.to(subscribers, "trending-content").with("content", content));
+                send(
+                        $.Email.send,
+                        Mail.to(subscribers, "trending-content")
+                                .with("content", content)
+                                .unsubscribeFrom("promotions"));
             }
         });
+
+        final Rule unsubscribe = on($.Email.unsubscribed, reader -> {
+                    db.tryUpdate(
+                            $.Person,
+                            reader.id(),
+                            where($.Person.leftPromotions.missing()),
+                            $.Person.leftPromotions.to(now()));
+                })
+                .when(reader -> reader.list().equals("promotions"));
     }
 
     // The models' structured answers
@@ -289,7 +322,7 @@ public final class ContentMarketplace implements Business {
     }
 
     // The person's address, or the id if that is an address; otherwise empty.
-    private static Optional<String> addressOf(@Nullable String who) {
+    static Optional<String> addressOf(@Nullable String who) {
         return Optional.ofNullable(who)
                 .map(id -> db.find($.Person, id).map(Person::address).orElse(id))
                 .filter(address -> address.contains("@"));

@@ -47,7 +47,7 @@ class MoneyTest {
                     assertThat(calls(world, "stripe", "transfer"))
                             .containsExactly(
                                     "{\"amount\":" + share + ",\"currency\":\"eur\",\"destination\":\"acct_ada\","
-                                            + "\"paymentIntent\":\"" + payment + "\"}");
+                                            + "\"paymentIntent\":\"" + payment + "\",\"kontor:hint\":\"share\"}");
                     var payout = world.entity($.Payout, "p-1");
                     assertThat(payout.amount()).isEqualByComparingTo(share);
                     assertThat(payout.status()).isEqualTo(Payout.Status.PAID);

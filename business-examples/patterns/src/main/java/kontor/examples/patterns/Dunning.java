@@ -11,6 +11,7 @@ import java.util.List;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Debt;
+import kontor.examples.vocabulary.Person;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.CheckoutLink;
@@ -49,7 +50,8 @@ public final class Dunning implements Business {
     });
 
     // A new payment method pays the debts
-    final Rule newMethod = on($.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
+    final Rule newMethod = on(
+                    $.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
             .when(link -> link.status() == CheckoutLink.Status.SAVED);
 
     final Rule settled =
@@ -87,14 +89,18 @@ public final class Dunning implements Business {
     static final class Incidents {
         // A business that takes orders refunds those itself.
         final Rule unexpected = on($.Payment.unexpected, paid -> {
-            if (db.find($.CheckoutLink, paid.link()).filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE).isPresent()) {
+            if (db.find($.CheckoutLink, paid.link())
+                    .filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE)
+                    .isPresent()) {
                 send($.Refund.process, paid.refund());
             }
         });
     }
 
     private static void askToPay(String invoice, String template) {
-        var link = send($.CheckoutLink.request, Request.forInvoice(invoice).savingMethod().until(in(months(36))));
+        var link = send(
+                $.CheckoutLink.request,
+                Request.forInvoice(invoice).savingMethod().until(in(months(36))));
         if (link.isOpen()) {
             send($.Email.send, Mail.to(addressOf(link.account()), template).with("link", link));
         }
@@ -113,7 +119,8 @@ public final class Dunning implements Business {
     }
 
     private static boolean move(String account, Account.Status from, Account.Status to) {
-        return db.tryUpdate($.Account, account, where($.Account.status.is(from)), $.Account.status.to(to)).isPresent();
+        return db.tryUpdate($.Account, account, where($.Account.status.is(from)), $.Account.status.to(to))
+                .isPresent();
     }
 
     private static List<Debt> debtsOf(String account) {
@@ -130,10 +137,16 @@ public final class Dunning implements Business {
 
     // Stripe refuses less than 0.50, so the customer could not pay it.
     private static boolean isOwed(Invoice invoice) {
-        return invoice.status() == Invoice.Status.OPEN && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0;
+        return invoice.status() == Invoice.Status.OPEN
+                && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0;
     }
 
     private static String addressOf(String account) {
-        return db.find($.Account, account).map(Account::address).orElse(account);
+        return db.find($.Account, account)
+                .map(Account::address)
+                .or(() -> db.find($.Readership, account)
+                        .flatMap(found -> db.find($.Person, found.person()))
+                        .map(Person::address))
+                .orElse(account);
     }
 }

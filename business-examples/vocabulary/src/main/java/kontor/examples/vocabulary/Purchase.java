@@ -5,6 +5,7 @@ import kontor.sdk.AtLeast;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
+import org.jspecify.annotations.Nullable;
 
 /** The purchase of a content item. */
 @Noun
@@ -15,7 +16,7 @@ public interface Purchase {
      * @param id the purchase's id
      * @param content the content's id
      * @param buyer the buyer's id; mail goes to the {@code Person} with this id
-     * @param amount the amount to pay
+     * @param amount what the buyer offers, which must reach the content's price; null to pay that price
      * @param licenseType {@code subscription} for 30 days; any other type is perpetual
      */
     @Verb("initiated")
@@ -23,6 +24,6 @@ public interface Purchase {
             @Subject String id,
             String content,
             String buyer,
-            @AtLeast(0) BigDecimal amount,
+            @AtLeast(0) @Nullable BigDecimal amount,
             String licenseType) {}
 }
