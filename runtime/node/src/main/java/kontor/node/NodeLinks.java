@@ -5,14 +5,23 @@ import kontor.connectors.UnsubscribeLinks;
 import kontor.kernel.access.Signer;
 import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.access.UnsubscribeSignatures;
+import kontor.ingress.Deployed;
+import kontor.kernel.lint.Flow.Does;
+import kontor.kernel.model.RuleModel;
 import kontor.node.config.NodeConfig;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Decides where the links to tasks and files lead. Without {@code http.public-url} only development has links. */
+/** Decides where the links to tasks, files and payments lead. Without {@code http.public-url} only development has links. */
 final class NodeLinks {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLinks.class);
+
     private final NodeConfig config;
     private volatile int port;
 
@@ -41,6 +50,26 @@ final class NodeLinks {
         return hasAddress()
                 ? new UnsubscribeLinks(this::address, new UnsubscribeSignatures(signer), !config.production())
                 : null;
+    }
+
+    /** Warns if a release needs an address for checkout links, and the node has none. */
+    void check(Deployed deployed) {
+        var request = new Does("sends", $.CheckoutLink.request.name());
+        var verb = deployed.model().verb(request.target());
+        if (hasAddress() || verb == null || verb.shape().type() != CheckoutLink.Request.class) {
+            return;
+        }
+        var rules = deployed.model().rules().stream()
+                .filter(rule -> deployed.does().apply(rule).contains(request))
+                .map(RuleModel::name)
+                .toList();
+        if (!rules.isEmpty()) {
+            LOG.warn(
+                    "{} the rules {} ask for checkout links, and wait whenever a customer needs one; set"
+                            + " kontor.http.public-url (KONTOR_PUBLIC_URL)",
+                    Code.NO_PLACE_FOR_FILES,
+                    rules);
+        }
     }
 
     private boolean hasAddress() {
