@@ -1,9 +1,12 @@
 package kontor.sdk;
 
 import java.util.Map;
+import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.API;
+import kontor.sdk.builtin.ApiKey;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
+import org.jspecify.annotations.Nullable;
 
 /** The callers of a business, and the people who decide for it: {@code var account = user.authenticate(call)}. */
 public final class Users {
@@ -52,6 +55,19 @@ public final class Users {
     public String newToken() {
         return Run.current().call("keys", "token", Map.of(), String.class);
     }
+
+    /**
+     * Creates an API key for an account, which a rule that sends {@code $.API.generateKey} would not get to see. Return the result as the
+     * reply of a command: the caller who waits gets the key, and no record shows it. A copy in a mail or a row is stored like any other text.
+     */
+    public API.KeyIssued newApiKey(String account) {
+        var id = Do.newId();
+        var made = Run.current().call("keys", "generate", Map.of("id", id), NewKey.class);
+        Do.db.create($.ApiKey, new ApiKey(id, account, made.hash()));
+        return new API.KeyIssued(id, made.key());
+    }
+
+    record NewKey(@Secret @Nullable String key, String hash) {}
 
     /**
      * Like {@link #newToken}, for a confirmation code that a person types, such as {@code "042917"}. Limit the attempts to enter it.

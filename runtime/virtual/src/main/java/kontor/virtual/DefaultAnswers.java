@@ -123,6 +123,7 @@ public final class DefaultAnswers {
     private Object checkout(Call call, Instant now) {
         var request = call.request();
         return switch (call.operation()) {
+            case "hasPaymentMethod" -> account.hasDefault(call.request().asText());
             case StripeCheckout.ADDRESS -> "https://kontor.invalid";
             case StripeCheckout.CUSTOMER -> VirtualStripe.customer(request.asText());
             case StripeCheckout.CREATE ->

@@ -116,6 +116,10 @@ public final class VirtualStripe {
         defaults.put(customer, Optional.ofNullable(method));
     }
 
+    synchronized boolean hasDefault(String customer) {
+        return defaults.getOrDefault(customer, Optional.of(CARD)).isPresent();
+    }
+
     public synchronized List<Intent> intents() {
         return List.copyOf(intents.values());
     }

@@ -105,6 +105,10 @@ final class Customers {
                 .getId();
     }
 
+    boolean canPay(String name) throws StripeException {
+        return named(name).stream().anyMatch(one -> paymentMethod(one) != null);
+    }
+
     private static boolean isMail(String name) {
         return name.indexOf('@') > 0;
     }

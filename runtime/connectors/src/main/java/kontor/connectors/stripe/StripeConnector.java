@@ -31,8 +31,13 @@ public final class StripeConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "stripe";
 
-    private static final Set<String> READS =
-            Set.of("paymentStatus", "refundStatus", "accountStatus", StripeCheckout.ADDRESS, StripeCheckout.LIST);
+    private static final Set<String> READS = Set.of(
+            "paymentStatus",
+            "refundStatus",
+            "accountStatus",
+            "hasPaymentMethod",
+            StripeCheckout.ADDRESS,
+            StripeCheckout.LIST);
     private static final Set<String> CREATES =
             Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
@@ -143,6 +148,7 @@ public final class StripeConnector implements Connector {
         var accounts = called.accounts();
         return switch (operation) {
             case "paymentStatus" -> payments.payment(request.asText());
+            case "hasPaymentMethod" -> called.customers().canPay(request.asText());
             case "refundStatus" -> payments.refund(request.asText());
             case "createAccountLink" -> accounts.link(given(request, NewAccountLink.class));
             case "accountStatus" -> accounts.status(request.asText());

@@ -59,6 +59,7 @@ final class OutsideCalls {
             "stripe.accountStatus",
             "stripe." + StripeCheckout.ADDRESS,
             "stripe." + StripeCheckout.LIST,
+            "stripe.hasPaymentMethod",
             "stripe.paymentStatus",
             "stripe.refundStatus");
 

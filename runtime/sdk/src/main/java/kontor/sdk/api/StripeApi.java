@@ -254,6 +254,11 @@ public final class StripeApi {
         return Run.current().call(NAME, "refund", new NewRefund(paymentIntent, amount), Refund.class);
     }
 
+    /** Returns whether Stripe knows a customer, and has a default payment method for them. A charge may still be declined. */
+    public boolean hasPaymentMethod(String customer) {
+        return Run.current().call(NAME, "hasPaymentMethod", customer, Boolean.class);
+    }
+
     /** Returns the current status of a payment. */
     public Standing paymentStatus(String paymentIntent) {
         return Run.current().call(NAME, "paymentStatus", paymentIntent, Standing.class);
