@@ -88,7 +88,7 @@ for day in 02 03; do
 done
 expect '2??' POST /schedules/APIBusiness.billing/run >/dev/null
 until_has "an invoice $account:$month-api: two calls, which the plan includes" "/db/Invoice/$account:$month-api" \
-    '"units" *: *2' '"amount" *: *0(\.0+)?[,}]'
+    '"status" *: *"paid"' '"units" *: *2' '"amount" *: *0(\.0+)?[,}]'
 
 step "8. The invoice is booked into the SQL ledger"
 until_has "a transaction on the data source ledger" /runs "\"subject\" *: *\"$account:$month-api\"" -- \

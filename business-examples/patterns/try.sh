@@ -99,4 +99,20 @@ wake "$run"
 until_mailed "bob-$tag@example.com" win-back
 until_has "he is offered half the price" "/db/Offer/s-bob-$tag" '"discount" *: *0\.5' '"duration" *: *"6 months"'
 
+step "10. The sandbox declines Dan's card, and he is asked to pay"
+dan=decline-$tag@example.com
+post "{\"type\":\"Invoice.create\",\"data\":{\"account\":\"$dan\",\"amount\":29,\"period\":\"setup\"}}" "${wait[@]}" >/dev/null
+post "{\"type\":\"Payment.charge\",\"data\":{\"invoice\":\"$dan:setup\"}}" >/dev/null
+until_mailed "$dan" invoice-unpaid
+expect 200 PATCH "/db/Invoice/$dan:setup" "${json[@]}" -d '{"status":"void"}' >/dev/null
+until_has "voiding the invoice withdraws its link" "/db/CheckoutLink/$dan:setup" '"status" *: *"cancelled"'
+
+step "11. Ada fetches her API key"
+post "{\"type\":\"KeyCode.request\",\"data\":{\"account\":\"ada-$tag@example.com\"}}" >/dev/null
+until_mailed "ada-$tag@example.com" key-code
+code=$(get "/db/KeyCode/ada-$tag%40example.com" | grep -Eo '"code" *: *"[^"]+"') || exit 1
+answer=$(post "{\"type\":\"KeyCode.redeem\",\"data\":{\"account\":\"ada-$tag@example.com\",$code}}" "${wait[@]}") || exit 1
+has "$answer" '"key" *: *"[^"]+"' || fail "the code gives her a key" "$answer"
+say "only the answer has the key"
+
 all_as_expected

@@ -37,6 +37,21 @@
       <artifactId>kontor-connectors</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-examples-apifirst</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-examples-patterns</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kontor</groupId>
+      <artifactId>kontor-seeds</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -36,13 +36,15 @@ has "$history" '"event" *: *"Account.created"' '"rule" *: *"AcmeAnalytics\.Lifec
     fail "the history names the event and the rule" "$history"
 say "$history"
 
-step "4. Ada subscribes"
+step "4. Ada subscribes, and asks to change her card"
 terms="{\"id\":\"s-$tag\",\"account\":\"$email\",\"customer\":{\"id\":\"c-$tag\",\"email\":\"$email\"},\"plan\":\"pro\",\"amount\":99}"
 post "{\"type\":\"Subscription.created\",\"data\":$terms}" >/dev/null
 until_has "the account is active, on the plan pro" "/db/Account/$account" '"status" *: *"active"' '"plan" *: *"pro"'
 until_mailed "$email" subscription-confirmed
 until_has "the conversion is noted" /db/Event '"type" *: *"conversion"' -- \
     -G --data-urlencode "where={\"account\":\"$email\"}"
+post "{\"type\":\"Account.changeCard\",\"data\":{\"account\":\"$email\"}}" >/dev/null
+until_mailed "$email" payment-method
 
 step "5. Ada calls the API"
 post "{\"type\":\"API.called\",\"data\":{\"account\":\"$email\",\"endpoint\":\"/v1/report\"}}" >/dev/null

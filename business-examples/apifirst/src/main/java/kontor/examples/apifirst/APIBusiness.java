@@ -11,20 +11,22 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Plan;
-import kontor.sdk.Allowance;
 import kontor.sdk.Business;
 import kontor.sdk.Missed;
 import kontor.sdk.Rate;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.API.Called;
 import kontor.sdk.builtin.API.Response;
+import kontor.sdk.builtin.Analytics.Track;
 import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment.Charge;
 import kontor.sdk.builtin.Usage;
 import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ public final class APIBusiness implements Business {
             PRO, new Tier(perMinute(6_000), 100_000, money("0.0005")),
             ENTERPRISE, new Tier(perMinute(60_000), 1_000_000, money("0.0002")));
 
+    private static final String CARRIED = "Carried forward";
+
     @Override
     public String name() {
         return "API-First";
@@ -50,8 +54,16 @@ public final class APIBusiness implements Business {
                 // Authenticate
                 var account = user.authenticate(request);
 
+                // A key works only as long as its account
+                var known = db.find($.Account, account);
+                if (known.isPresent() && !known.get().isServedAt(now())) {
+                    send($.Analytics.track, Track.of("call_refused", account));
+                    return Response.error(402, "this account needs a subscription, or has an overdue invoice");
+                }
+
                 // Check rate limit
-                var allowance = checkRateLimit(account);
+                var allowance = user.within(
+                        tierOf(known.map(Account::plan).orElse(null)).rate(), account);
                 if (!allowance.allowed()) {
                     return Response.tooManyRequests(allowance);
                 }
@@ -70,16 +82,13 @@ public final class APIBusiness implements Business {
 
                 each($.Account, account -> {
                     var usage = db.count($.Usage, usageOf(account.id(), month));
-                    var charge = calculateCharge(usage, account.plan());
-
                     if (usage > 0) {
-                        send(
-                                $.Invoice.create,
-                                new Invoice.Create(
-                                        account.id(),
-                                        charge,
-                                        List.of(new Invoice.Item("API calls", charge, usage)),
-                                        month + "-api"));
+                        var plan = account.plan() == null ? account.boughtPlan() : account.plan();
+                        var calls = new Invoice.Item("API calls", calculateCharge(usage, plan), usage);
+                        var invoice = send($.Invoice.create, invoiceFor(account.id(), month + "-api", calls));
+
+                        // The pattern Dunning takes over if this fails
+                        send($.Payment.charge, new Charge(invoice.id()));
                     }
                 });
             })
@@ -91,10 +100,22 @@ public final class APIBusiness implements Business {
             })
             .when(invoice -> invoice.id().endsWith("-api"));
 
-    // The rate limit depends on the account's plan.
-    private static Allowance checkRateLimit(String account) {
-        var plan = db.find($.Account, account).map(Account::plan).orElse(null);
-        return user.within(tierOf(plan).rate(), account);
+    // Stripe refuses less than 0.50, so such an amount moves to the account's next invoice.
+    private static Invoice.Create invoiceFor(String account, String period, Invoice.Item calls) {
+        var earlier =
+                where($.Invoice.account.is(account), $.Invoice.period.contains("-api"), $.Invoice.period.below(period));
+        var brought = db.first($.Invoice, earlier, $.Invoice.period.descending()).stream()
+                .flatMap(last -> last.items().stream())
+                .filter(item -> item.description().equals(CARRIED))
+                .map(item -> new Invoice.Item("Brought forward", item.amount().negate(), null));
+        var items = new ArrayList<>(List.of(calls));
+        brought.forEach(items::add);
+        var total = items.stream().map(Invoice.Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+        if (total.signum() > 0 && total.compareTo(money("0.50")) < 0) {
+            items.add(new Invoice.Item(CARRIED, total.negate(), null));
+            total = BigDecimal.ZERO;
+        }
+        return new Invoice.Create(account, total, items, period);
     }
 
     // The product itself

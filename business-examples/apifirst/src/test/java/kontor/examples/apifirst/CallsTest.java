@@ -144,6 +144,19 @@ class CallsTest {
     }
 
     @Test
+    void aKeyEndsWithItsAccountOrItsTrial() {
+        var story = rehearse(APIBusiness.class);
+        for (var status : Account.Status.values()) {
+            story.given($.Account, Account.of(status.name(), null, null, PRO, status, Rehearsal.START.plusSeconds(1)))
+                    .when($.API.called, get(status.name(), "/v1/echo"));
+        }
+        story.after(seconds(1)).when($.API.called, get("TRIAL", "/v1/echo")).then(world -> {
+            assertThat(statuses(world)).containsExactly(200, 200, 402, 402, 402);
+            assertThat(world.list($.Usage)).hasSize(2);
+        });
+    }
+
+    @Test
     void anUnknownEndpointIs404AndListsTheKnownOnes() {
         rehearse(APIBusiness.class)
                 .when($.API.called, get(ADA, "/v1/nonsense"))

@@ -25,6 +25,7 @@ import kontor.examples.vocabulary.Appointment;
 import kontor.examples.vocabulary.Assignment;
 import kontor.examples.vocabulary.Calendar;
 import kontor.examples.vocabulary.Offer;
+import kontor.examples.vocabulary.Subscription;
 import kontor.examples.vocabulary.SuccessManager;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
@@ -74,10 +75,18 @@ public final class CustomerRetention implements Business {
         // Wait 30 days, unless the customer returns first
         var back = next($.Subscription.created, $.Subscription.account.is(subscription.account()), days(30));
         var offer = new Offer(subscription.id(), subscription.account(), money("0.5"), "6 months", "all pro features");
-        if (back.isEmpty() && db.tryCreate($.Offer, offer)) {
+        if (back.isEmpty() && !isReplaced(subscription) && db.tryCreate($.Offer, offer)) {
             send($.Email.send, Mail.to(subscription.customer().email(), "win-back", offer));
         }
     });
+
+    // A change of plan may report the new subscription first.
+    private static boolean isReplaced(Subscription.Terms old) {
+        return db.find($.Account, old.account())
+                .map(Account::subscription)
+                .filter(latest -> !latest.equals(old.id()))
+                .isPresent();
+    }
 
     /** The success managers take turns; an account keeps its own. */
     static final class SuccessManagers {

@@ -8,6 +8,7 @@ import static kontor.examples.vocabulary.Debt.Status.SETTLED;
 import static kontor.sdk.Do.*;
 
 import java.util.List;
+import java.util.Objects;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Debt;
@@ -49,7 +50,8 @@ public final class Dunning implements Business {
     });
 
     // A new payment method pays the debts
-    final Rule newMethod = on($.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
+    final Rule newMethod = on(
+                    $.CheckoutLink.closed, link -> debtsOf(link.account()).forEach(debt -> charge(debt)))
             .when(link -> link.status() == CheckoutLink.Status.SAVED);
 
     final Rule settled =
@@ -68,10 +70,10 @@ public final class Dunning implements Business {
                     }
                 }
                 var overdue = db.list($.Debt, where($.Debt.account.is(wanted.account()), $.Debt.status.is(OVERDUE)));
-                if (overdue.isEmpty() && move(wanted.account(), SUSPENDED, ACTIVE)) {
-                    send($.Email.send, Mail.to(addressOf(wanted.account()), "account-restored"));
-                } else if (!overdue.isEmpty() && move(wanted.account(), ACTIVE, SUSPENDED)) {
-                    overdue.forEach(debt -> askToPay(debt.id(), "account-suspended"));
+                if (overdue.isEmpty()) {
+                    restore(wanted.account());
+                } else {
+                    suspend(wanted.account(), overdue);
                 }
             })
             .inOrder();
@@ -87,16 +89,55 @@ public final class Dunning implements Business {
     static final class Incidents {
         // A business that takes orders refunds those itself.
         final Rule unexpected = on($.Payment.unexpected, paid -> {
-            if (db.find($.CheckoutLink, paid.link()).filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE).isPresent()) {
+            if (db.find($.CheckoutLink, paid.link())
+                    .filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE)
+                    .isPresent()) {
                 send($.Refund.process, paid.refund());
             }
         });
+
+        final Rule disputed = on(
+                $.Payment.disputed,
+                dispute -> api.slack.send(
+                        "billing",
+                        "Answer the dispute %s at Stripe: %s %s, %s"
+                                .formatted(dispute.dispute(), dispute.amount(), dispute.currency(), dispute.reason())));
+
+        final Rule unmatched = on(
+                $.Payment.unmatched,
+                paid -> api.slack.send(
+                        "billing",
+                        "Stripe has collected %s %s (%s) for %s, which is not in our books"
+                                .formatted(paid.amount(), paid.currency(), paid.intent(), paid.link())));
+    }
+
+    private static void suspend(String account, List<Debt> overdue) {
+        db.tryUpdate($.Account, account, where($.Account.overdueSince.missing()), $.Account.overdueSince.to(now()));
+        if (move(account, ACTIVE, SUSPENDED)) {
+            overdue.forEach(debt -> askToPay(debt.id(), "account-suspended"));
+        }
+    }
+
+    // An account that was cancelled, or suspended by staff, stays so.
+    private static void restore(String account) {
+        var cleared = db.tryUpdate(
+                $.Account, account, where($.Account.overdueSince.exists()), $.Account.overdueSince.clear());
+        if (cleared.isPresent() && move(account, SUSPENDED, ACTIVE)) {
+            send($.Email.send, Mail.to(cleared.get().address(), "account-restored"));
+        }
     }
 
     private static void askToPay(String invoice, String template) {
-        var link = send($.CheckoutLink.request, Request.forInvoice(invoice).savingMethod().until(in(months(36))));
+        var link = send(
+                $.CheckoutLink.request,
+                Request.forInvoice(invoice).savingMethod().until(in(months(36))));
         if (link.isOpen()) {
-            send($.Email.send, Mail.to(addressOf(link.account()), template).with("link", link));
+            send(
+                    $.Email.send,
+                    Mail.to(addressOf(link.account()), template)
+                            .with("invoice", link.page().description())
+                            .with("amount", link.amount() + " " + Objects.toString(link.currency(), "EUR"))
+                            .with("url", link.url()));
         }
     }
 
@@ -113,7 +154,8 @@ public final class Dunning implements Business {
     }
 
     private static boolean move(String account, Account.Status from, Account.Status to) {
-        return db.tryUpdate($.Account, account, where($.Account.status.is(from)), $.Account.status.to(to)).isPresent();
+        return db.tryUpdate($.Account, account, where($.Account.status.is(from)), $.Account.status.to(to))
+                .isPresent();
     }
 
     private static List<Debt> debtsOf(String account) {
@@ -130,7 +172,8 @@ public final class Dunning implements Business {
 
     // Stripe refuses less than 0.50, so the customer could not pay it.
     private static boolean isOwed(Invoice invoice) {
-        return invoice.status() == Invoice.Status.OPEN && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0;
+        return invoice.status() == Invoice.Status.OPEN
+                && invoice.amountAfterCredits().compareTo(money("0.50")) >= 0;
     }
 
     private static String addressOf(String account) {

@@ -6,13 +6,13 @@ import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.every;
-import static kontor.sdk.Do.money;
 import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
 
 import kontor.examples.vocabulary.$;
+import kontor.examples.vocabulary.Offer;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email.Mail;
@@ -45,12 +45,13 @@ public final class FreemiumConversion implements Business {
 
                         if (usage > 50) {
                             // Active user
+                            var offer = Offer.upgrade(account.id());
                             db.update($.Account, account.id(), $.Account.upgradeOffered.to(now()));
                             send(
                                     $.Email.send,
                                     Mail.to(account.address(), "upgrade-offer")
-                                            .with("discount", money("0.2")) // 20% off
-                                            .with("duration", "3 months"));
+                                            .with("discount", offer.discount())
+                                            .with("duration", offer.duration()));
                         }
                     }));
 }

@@ -3,6 +3,7 @@ package kontor.examples.saas;
 import static java.time.ZoneOffset.UTC;
 import static kontor.examples.vocabulary.Account.Status.ACTIVE;
 import static kontor.examples.vocabulary.Account.Status.CANCELLED;
+import static kontor.examples.vocabulary.Account.Status.SUSPENDED;
 import static kontor.examples.vocabulary.Account.Status.TRIAL;
 import static kontor.examples.vocabulary.Database.State.READY;
 import static kontor.examples.vocabulary.Plan.ENTERPRISE;
@@ -30,15 +31,17 @@ import kontor.sdk.Missed;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.API.GenerateKey;
 import kontor.sdk.builtin.Analytics.Track;
+import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment.Charge;
-import kontor.sdk.words.Condition;
 import org.jspecify.annotations.Nullable;
 
 /** Acme Analytics: trials, conversion, churn and usage billing. */
 public final class AcmeAnalytics implements Business {
     static final Product product = new Product("Analytics Platform", "Business Intelligence");
+
+    static final Duration GRACE = days(7);
 
     // Pricing tiers
     static final Map<Plan, Tier> plans = Map.of(
@@ -100,11 +103,18 @@ public final class AcmeAnalytics implements Business {
 
         // Convert to paid
         final Rule conversion = on($.Subscription.created, subscription -> {
+            var before = db.get($.Account, subscription.account());
+            var since = isSubscriber(before) ? before.subscribed() : now();
             db.update(
                     $.Account,
                     subscription.account(),
                     $.Account.status.to(ACTIVE),
-                    $.Account.plan.to(subscription.plan()));
+                    $.Account.plan.to(subscription.plan()),
+                    $.Account.planReason.clear(),
+                    $.Account.subscription.to(subscription.id()),
+                    $.Account.confirmed.to(now()),
+                    $.Account.boughtPlan.to(subscription.plan()),
+                    since == null ? $.Account.subscribed.clear() : $.Account.subscribed.to(since));
 
             send(
                     $.Email.send,
@@ -127,14 +137,44 @@ public final class AcmeAnalytics implements Business {
                     $.Email.send,
                     Mail.to(subscription.customer().email(), "exit-survey").with("subscription", subscription));
 
-            // Downgrade account after grace period
-            sleep(days(7));
-            db.update($.Account, subscription.account(), $.Account.status.to(CANCELLED), $.Account.plan.clear());
+            // Downgrade account after grace period, unless the customer has returned
+            var cancelled = now();
+            sleep(GRACE);
+            if (!hasUnrecordedReturn(subscription.account())) {
+                db.tryUpdate(
+                        $.Account,
+                        subscription.account(),
+                        Account.endsWith(subscription, cancelled),
+                        $.Account.status.to(CANCELLED),
+                        $.Account.plan.clear(),
+                        $.Account.boughtPlan.to(subscription.plan()),
+                        $.Account.cancelled.to(cancelled));
+            }
         });
     }
 
     // Usage-based billing
     static final class Billing {
+        // Ask a new subscriber for a card
+        final Rule firstCard = on($.Subscription.created, subscription -> {
+                    if (!api.stripe.hasPaymentMethod(subscription.account())) {
+                        send($.Account.changeCard, new Account.ChangeCard(subscription.account()));
+                    }
+                })
+                .when(subscription -> subscription.plan() != FREE);
+
+        final Rule changeCard = on($.Account.changeCard, wanted -> {
+            var account = db.get($.Account, wanted.account());
+            var link = send($.CheckoutLink.request, Request.forPaymentMethod("card:" + account.id(), account.id()));
+            if (link.isOpen()) {
+                send(
+                        $.Email.send,
+                        Mail.to(account.address(), "payment-method")
+                                .with("url", link.url())
+                                .with("expires", link.expires()));
+            }
+        });
+
         // Track API usage
         final Rule trackUsage = on($.API.called.accepted(), call -> {
                     var account = Objects.requireNonNull(call.account());
@@ -146,32 +186,32 @@ public final class AcmeAnalytics implements Business {
         final Rule generateInvoices = every("0 0 1 * *", () -> {
                     var month = YearMonth.from(now().atZone(UTC)).minusMonths(1);
 
-                    each($.Account, where($.Account.status.is(ACTIVE), boughtAPlan()), account -> {
-                        // Calculate usage
-                        var usage = db.count(
-                                $.UsageRecord,
-                                where(
-                                        $.UsageRecord.account.is(account.id()),
-                                        $.UsageRecord.timestamp.atLeast(startOf(month)),
-                                        $.UsageRecord.timestamp.below(startOf(month.plusMonths(1)))));
+                    var open = $.Account.status.in(ACTIVE, SUSPENDED).and($.Account.plan.not(FREE));
+                    var justLeft = $.Account.cancelled.atLeast(startOf(month).minus(GRACE));
 
+                    each($.Account, where(open.or(justLeft)), account -> {
                         // Calculate charges
-                        var plan = Objects.requireNonNull(account.plan());
-                        var baseCharge = tierOf(plan).price();
+                        var plan = planToBill(account, month);
+                        var usage = callsOf(account, month);
                         var usageCharge = money("0.01").multiply(BigDecimal.valueOf(Math.max(0, usage - 10_000)));
+                        // Of a grace period that reaches into a month, only the calls are billed.
+                        if (plan == FREE
+                                && (account.status() != CANCELLED || usageCharge.compareTo(Rebates.LEAST_CHARGE) < 0)) {
+                            return;
+                        }
+                        var items = Rebates.deduct(
+                                account,
+                                month,
+                                new Invoice.Item(
+                                        nameOf(plan) + " plan", tierOf(plan).price(), null),
+                                new Invoice.Item("API usage", usageCharge, usage));
 
                         // Create invoice
+                        var total = items.stream().map(Invoice.Item::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
                         var invoice = send(
-                                $.Invoice.create,
-                                new Invoice.Create(
-                                        account.id(),
-                                        baseCharge.add(usageCharge),
-                                        List.of(
-                                                new Invoice.Item(nameOf(plan) + " plan", baseCharge, null),
-                                                new Invoice.Item("API usage", usageCharge, usage)),
-                                        month.toString()));
+                                $.Invoice.create, new Invoice.Create(account.id(), total, items, month.toString()));
 
-                        // Charge customer
+                        // Charge customer; the pattern Dunning takes over if that fails
                         send($.Payment.charge, new Charge(invoice.id()));
                     });
                 })
@@ -191,10 +231,11 @@ public final class AcmeAnalytics implements Business {
     public static final class Features {
         private Features() {}
 
-        /** Returns whether an account has a feature. An account without a plan has none. */
+        /** Returns whether an account has a feature. A suspended account, or one without a plan, has none. */
         public static boolean check(Account account, String feature) {
-            var features =
-                    account.plan() == null ? List.of() : tierOf(account.plan()).features();
+            var features = account.plan() == null || account.status() == SUSPENDED
+                    ? List.of()
+                    : tierOf(account.plan()).features();
             return features.contains(feature) || features.contains("all-features");
         }
     }
@@ -215,7 +256,7 @@ public final class AcmeAnalytics implements Business {
         return db.tryUpdate(
                         $.Account,
                         fresh.id(),
-                        where($.Account.customer.missing()),
+                        where($.Account.customer.missing(), $.Account.subscription.missing()),
                         $.Account.customer.to(customer.id()),
                         $.Account.email.to(fresh.address()),
                         $.Account.status.to(TRIAL),
@@ -224,9 +265,48 @@ public final class AcmeAnalytics implements Business {
                 .orElseThrow(() -> refuse("there is an account for " + fresh.id() + " already"));
     }
 
-    // Free plans and plans earned by referrals are not billed.
-    private static Condition<Account> boughtAPlan() {
-        return $.Account.plan.exists().and($.Account.plan.not(FREE)).and($.Account.planReason.missing());
+    // An account of an earlier release does not name its subscription.
+    private static boolean hasUnrecordedReturn(String account) {
+        return db.get($.Account, account).subscription() == null
+                && next($.Subscription.created, about(account), Duration.ZERO).isPresent();
+    }
+
+    // Every month from the subscription to its cancellation is billed, unless the account was suspended throughout.
+    private static Plan planToBill(Account account, YearMonth month) {
+        var stays = isSubscriber(account)
+                && (account.subscribed() == null || account.subscribed().isBefore(now()));
+        var left = account.cancelled() != null && !account.cancelled().isBefore(startOf(month));
+        var lockedOut = account.overdueSince() != null && account.overdueSince().isBefore(startOf(month));
+        return (stays || left) && !lockedOut ? boughtPlan(account) : FREE;
+    }
+
+    private static boolean isSubscriber(Account account) {
+        return (account.status() == ACTIVE || account.status() == SUSPENDED) && boughtPlan(account) != FREE;
+    }
+
+    // Referrals earn only the plan pro, so any other was bought afterwards.
+    private static Plan boughtPlan(Account account) {
+        var isGift =
+                "referral-reward".equals(account.planReason()) ? account.plan() == PRO : account.planReason() != null;
+        return account.plan() == null || isGift
+                ? Objects.requireNonNullElse(account.boughtPlan(), FREE)
+                : account.plan();
+    }
+
+    // Calls that were refused because the account was closed are free.
+    private static long callsOf(Account account, YearMonth month) {
+        var from = startOf(month);
+        var to = startOf(month.plusMonths(1));
+        var calls = where(
+                $.UsageRecord.account.is(account.id()),
+                $.UsageRecord.timestamp.atLeast(from),
+                $.UsageRecord.timestamp.below(to));
+        var refused = where(
+                $.Event.account.is(account.id()),
+                $.Event.type.is("call_refused"),
+                $.Event.timestamp.atLeast(from),
+                $.Event.timestamp.below(to));
+        return Math.max(0, db.count($.UsageRecord, calls) - db.count($.Event, refused));
     }
 
     private static Tier tierOf(Plan plan) {

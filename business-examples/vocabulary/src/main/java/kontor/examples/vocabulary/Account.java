@@ -2,12 +2,14 @@ package kontor.examples.vocabulary;
 
 import java.time.Instant;
 import kontor.sdk.AtLeast;
+import kontor.sdk.Do;
 import kontor.sdk.Indexed;
 import kontor.sdk.MailAddress;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Unique;
 import kontor.sdk.Verb;
+import kontor.sdk.words.Where;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param reengaged when the last re-engagement mail was sent, null until then
  * @param credits credits to spend; null means 0
  * @param healthScore the health score from 0 to 100, null if there is none yet
+ * @param subscription the id of the latest subscription, null if none is known
+ * @param boughtPlan the plan of that subscription, which outlasts a reward and a cancellation
+ * @param subscribed since when it has had a subscription without a break
+ * @param confirmed when the latest subscription was reported
+ * @param cancelled when the last subscription that has ended was cancelled
+ * @param overdueSince since when it has had an overdue {@link Debt}, null if it has none
  */
 @Noun
 public record Account(
@@ -39,7 +47,48 @@ public record Account(
         @Nullable Instant upgradeOffered,
         @Nullable Instant reengaged,
         @AtLeast(0) @Nullable Long credits,
-        @Nullable Integer healthScore) {
+        @Nullable Integer healthScore,
+        @Nullable String subscription,
+        @Nullable Plan boughtPlan,
+        @Nullable Instant subscribed,
+        @Nullable Instant confirmed,
+        @Nullable Instant cancelled,
+        @Nullable Instant overdueSince) {
+    /** Creates an account without a known subscription or a debt. */
+    public Account(
+            String id,
+            @Nullable String email,
+            @Nullable String customer,
+            @Nullable Plan plan,
+            @Nullable String planReason,
+            Status status,
+            @Nullable Instant trialEnds,
+            @Nullable Instant trialReminded,
+            @Nullable Instant upgradeOffered,
+            @Nullable Instant reengaged,
+            @Nullable Long credits,
+            @Nullable Integer healthScore) {
+        this(
+                id,
+                email,
+                customer,
+                plan,
+                planReason,
+                status,
+                trialEnds,
+                trialReminded,
+                upgradeOffered,
+                reengaged,
+                credits,
+                healthScore,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
+    }
+
     /** The status of an account. */
     public enum Status {
         TRIAL,
@@ -60,6 +109,16 @@ public record Account(
     @Verb("limitReached")
     public record LimitReached(@Subject String account, String feature, long usage, long limit) {}
 
+    /** Mails an account's owner a link on which to save or replace the payment method. */
+    @Verb(value = "changeCard", action = true)
+    public record ChangeCard(@Subject String account) {}
+
+    /** Matches an account that a cancellation ends: it has neither another subscription, nor has it taken this one again since. */
+    public static Where<Account> endsWith(Subscription.Terms terms, Instant cancelled) {
+        var unchanged = $.Account.subscription.is(terms.id()).and($.Account.confirmed.atMost(cancelled));
+        return Do.where($.Account.status.not(Status.CANCELLED), unchanged.or($.Account.subscription.missing()));
+    }
+
     /** Returns a new customer's trial account on the plan {@code starter}. Every spelling of an address gives the same id. */
     public static Account trial(Customer customer, Instant ends) {
         var address = MailAddress.clean(customer.email());
@@ -75,6 +134,16 @@ public record Account(
             Status status,
             @Nullable Instant trialEnds) {
         return new Account(id, email, customer, plan, null, status, trialEnds, null, null, null, 0L, null);
+    }
+
+    /** Returns whether it may use the product. A plan that was a reward outlasts the trial. */
+    public boolean isServedAt(Instant time) {
+        return overdueSince == null
+                && switch (status) {
+                    case ACTIVE -> true;
+                    case TRIAL -> trialEnds == null || time.isBefore(trialEnds) || planReason != null;
+                    case CANCELLED, SUSPENDED -> false;
+                };
     }
 
     /** Returns the address for its mail. */
