@@ -8,6 +8,7 @@ import static kontor.examples.vocabulary.Debt.Status.SETTLED;
 import static kontor.sdk.Do.*;
 
 import java.util.List;
+import java.util.Objects;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Debt;
@@ -70,10 +71,10 @@ public final class Dunning implements Business {
                     }
                 }
                 var overdue = db.list($.Debt, where($.Debt.account.is(wanted.account()), $.Debt.status.is(OVERDUE)));
-                if (overdue.isEmpty() && move(wanted.account(), SUSPENDED, ACTIVE)) {
-                    send($.Email.send, Mail.to(addressOf(wanted.account()), "account-restored"));
-                } else if (!overdue.isEmpty() && move(wanted.account(), ACTIVE, SUSPENDED)) {
-                    overdue.forEach(debt -> askToPay(debt.id(), "account-suspended"));
+                if (overdue.isEmpty()) {
+                    restore(wanted.account());
+                } else {
+                    suspend(wanted.account(), overdue);
                 }
             })
             .inOrder();
@@ -95,6 +96,36 @@ public final class Dunning implements Business {
                 send($.Refund.process, paid.refund());
             }
         });
+
+        final Rule disputed = on(
+                $.Payment.disputed,
+                dispute -> api.slack.send(
+                        "billing",
+                        "Answer the dispute %s at Stripe: %s %s, %s"
+                                .formatted(dispute.dispute(), dispute.amount(), dispute.currency(), dispute.reason())));
+
+        final Rule unmatched = on(
+                $.Payment.unmatched,
+                paid -> api.slack.send(
+                        "billing",
+                        "Stripe has collected %s %s (%s) for %s, which is not in our books"
+                                .formatted(paid.amount(), paid.currency(), paid.intent(), paid.link())));
+    }
+
+    private static void suspend(String account, List<Debt> overdue) {
+        db.tryUpdate($.Account, account, where($.Account.overdueSince.missing()), $.Account.overdueSince.to(now()));
+        if (move(account, ACTIVE, SUSPENDED)) {
+            overdue.forEach(debt -> askToPay(debt.id(), "account-suspended"));
+        }
+    }
+
+    // An account that was cancelled, or suspended by staff, stays so.
+    private static void restore(String account) {
+        var cleared = db.tryUpdate(
+                $.Account, account, where($.Account.overdueSince.exists()), $.Account.overdueSince.clear());
+        if (cleared.isPresent() && move(account, SUSPENDED, ACTIVE)) {
+            send($.Email.send, Mail.to(cleared.get().address(), "account-restored"));
+        }
     }
 
     private static void askToPay(String invoice, String template) {
@@ -102,7 +133,12 @@ public final class Dunning implements Business {
                 $.CheckoutLink.request,
                 Request.forInvoice(invoice).savingMethod().until(in(months(36))));
         if (link.isOpen()) {
-            send($.Email.send, Mail.to(addressOf(link.account()), template).with("link", link));
+            send(
+                    $.Email.send,
+                    Mail.to(addressOf(link.account()), template)
+                            .with("invoice", link.page().description())
+                            .with("amount", link.amount() + " " + Objects.toString(link.currency(), "EUR"))
+                            .with("url", link.url()));
         }
     }
 
