@@ -2,10 +2,10 @@ package kontor.node;
 
 import kontor.connectors.TaskMails;
 import kontor.connectors.UnsubscribeLinks;
+import kontor.ingress.Deployed;
 import kontor.kernel.access.Signer;
 import kontor.kernel.access.TaskSignatures;
 import kontor.kernel.access.UnsubscribeSignatures;
-import kontor.ingress.Deployed;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.RuleModel;
 import kontor.node.config.NodeConfig;

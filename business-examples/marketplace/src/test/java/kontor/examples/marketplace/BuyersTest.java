@@ -12,6 +12,7 @@ import kontor.examples.vocabulary.Content;
 import kontor.examples.vocabulary.Payout;
 import kontor.examples.vocabulary.Person;
 import kontor.examples.vocabulary.Purchase.Initiated;
+import kontor.kernel.port.Connector;
 import kontor.sdk.builtin.Email;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.TestCharge;
@@ -101,13 +102,16 @@ class BuyersTest {
                         .containsExactly(money("9.99")));
     }
 
-    @Test
-    void aShareThatCannotBeSentForDaysStaysDueAndIsSentUnderOneKey() {
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aShareThatCannotBeSentForDaysStaysDueAndIsSentUnderOneKey(boolean isUnsettled) {
         var attempts = new AtomicInteger();
         buying(CARD)
                 .answering("stripe", "transfer", _ -> {
                     if (attempts.incrementAndGet() < 150) {
-                        throw new IllegalStateException("no answer");
+                        throw isUnsettled
+                                ? new Connector.NotYet("not settled", minutes(20))
+                                : new IllegalStateException("no answer");
                     }
                     return Map.of("id", "tr_1", "amount", 8.49, "destination", "acct_ada");
                 })
