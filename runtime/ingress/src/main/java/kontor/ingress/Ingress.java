@@ -34,6 +34,7 @@ import kontor.ingress.routes.entities.ImportRoutes;
 import kontor.ingress.routes.entities.SandboxRoute;
 import kontor.ingress.routes.entities.SearchRoutes;
 import kontor.ingress.routes.entities.TransactionRoutes;
+import kontor.ingress.routes.entities.UnsubscribeRoutes;
 import kontor.ingress.routes.entities.VerbRoutes;
 import kontor.ingress.routes.entities.VerifyRoutes;
 import kontor.ingress.routes.entities.WriteRoutes;
@@ -319,6 +320,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new FileRoutes(context).routes());
         if (signatures != null) {
             routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
+            routes.addAll(new UnsubscribeRoutes(context, signatures.signer(), anonymous).routes());
         }
         routes.addAll(new CheckoutRoutes(context, anonymous).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());

@@ -1,8 +1,11 @@
 package kontor.node;
 
 import kontor.connectors.TaskMails;
+import kontor.connectors.UnsubscribeLinks;
 import kontor.ingress.Deployed;
+import kontor.kernel.access.Signer;
 import kontor.kernel.access.TaskSignatures;
+import kontor.kernel.access.UnsubscribeSignatures;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.RuleModel;
 import kontor.node.config.NodeConfig;
@@ -39,6 +42,14 @@ final class NodeLinks {
         }
         var readInConsole = !config.production() && config.connectors().mail() == null;
         return new TaskMails.Links(this::address, signatures, PekkoNode.CLOCK, readInConsole);
+    }
+
+    /** Returns how mails to a list get their links; null if they have none. */
+    @Nullable
+    UnsubscribeLinks forLists(Signer signer) {
+        return hasAddress()
+                ? new UnsubscribeLinks(this::address, new UnsubscribeSignatures(signer), !config.production())
+                : null;
     }
 
     /** Warns if a release needs an address for checkout links, and the node has none. */

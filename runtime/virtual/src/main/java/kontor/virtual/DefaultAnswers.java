@@ -53,6 +53,8 @@ public final class DefaultAnswers {
     private static JsonNode other(Call call) {
         return switch (call.connector() + "." + call.operation()) {
             case "email.compose" -> mail(call.request());
+            case "email.link" ->
+                Json.of("https://kontor.invalid/unsubscribe/" + Ids.hash("rehearsed", Json.text(call.request())));
             case "slack.compose" -> composed(null, call.request().path("text").asText());
             case "email.deliver", "slack.deliver" -> Json.object().put("outcome", "sent");
             case "keys.generate" -> key(call);
@@ -124,6 +126,7 @@ public final class DefaultAnswers {
     private Object checkout(Call call, Instant now) {
         var request = call.request();
         return switch (call.operation()) {
+            case "hasPaymentMethod" -> account.hasDefault(call.request().asText());
             case StripeCheckout.ADDRESS -> "https://kontor.invalid";
             case StripeCheckout.CUSTOMER -> VirtualStripe.customer(request.asText());
             case StripeCheckout.CREATE ->

@@ -36,11 +36,13 @@ public final class StripeConnector implements Connector {
             "paymentStatus",
             "refundStatus",
             "accountStatus",
+            "hasPaymentMethod",
             StripeCheckout.ADDRESS,
             StripeCheckout.LIST,
             StripeRecords.DISPUTE,
             StripeRecords.DISPUTES,
             StripeRecords.CHECKOUTS);
+
     private static final Set<String> CREATES =
             Set.of("createPaymentIntent", "refund", "transfer", "createConnectedAccount");
     private final @Nullable Supplier<Account> account;
@@ -153,6 +155,7 @@ public final class StripeConnector implements Connector {
         var accounts = called.accounts();
         return switch (operation) {
             case "paymentStatus" -> payments.payment(request.asText());
+            case "hasPaymentMethod" -> called.customers().canPay(request.asText());
             case "refundStatus" -> payments.refund(request.asText());
             case "createAccountLink" -> accounts.link(given(request, NewAccountLink.class));
             case "accountStatus" -> accounts.status(request.asText());

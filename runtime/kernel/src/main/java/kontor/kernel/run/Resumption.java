@@ -42,7 +42,8 @@ public final class Resumption implements Trial {
             "a6c9766976168bcf348b264a729dd6e7",
             "e97b91ffd7ab24a526e81168aaac2734",
             "f0f92f687284fdff4e2042734e0d46cd",
-            "44718db08b0405637f56107fb013de3e");
+            "44718db08b0405637f56107fb013de3e",
+            "b771dd406c6e17f475fb1a75f8969428");
 
     private final Ticket ticket;
     private final RunHost host;

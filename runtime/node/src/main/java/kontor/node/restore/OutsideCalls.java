@@ -56,6 +56,7 @@ final class OutsideCalls {
             "rates",
             "webhooks",
             "email.compose",
+            "email.link",
             "slack.compose",
             "stripe.accountStatus",
             "stripe." + StripeCheckout.ADDRESS,
@@ -63,6 +64,7 @@ final class OutsideCalls {
             "stripe." + StripeRecords.DISPUTE,
             "stripe." + StripeRecords.DISPUTES,
             "stripe." + StripeRecords.CHECKOUTS,
+            "stripe.hasPaymentMethod",
             "stripe.paymentStatus",
             "stripe.refundStatus");
 
