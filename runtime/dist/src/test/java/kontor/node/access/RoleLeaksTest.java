@@ -53,7 +53,7 @@ class RoleLeaksTest {
                     }
                 }));
         // The link of a task is its own credential.
-        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide");
+        assertThat(answered).containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "pay");
     }
 
     @Test
