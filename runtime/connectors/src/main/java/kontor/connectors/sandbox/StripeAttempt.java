@@ -63,7 +63,9 @@ record StripeAttempt(
         return amount == 0
                 ? json.put("usage", "off_session")
                 : withAmount(json)
-                        .put("capture_method", "automatic").put("confirmation_method", "automatic").put("amount_received", hasSucceeded(now) ? amount : 0)
+                        .put("capture_method", "automatic")
+                        .put("confirmation_method", "automatic")
+                        .put("amount_received", hasSucceeded(now) ? amount : 0)
                         .put("latest_charge", idOf("ch"));
     }
 
