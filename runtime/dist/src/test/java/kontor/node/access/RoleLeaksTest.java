@@ -53,8 +53,9 @@ class RoleLeaksTest {
                     }
                 }));
         // The link of a task is its own credential.
+
         assertThat(answered)
-                .containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "unsubscribe");
+                .containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "pay", "unsubscribe");
     }
 
     @Test
