@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Offer;
@@ -25,12 +26,13 @@ final class Rebates {
 
     /** Returns the lines of a month's invoice. */
     static List<Item> deduct(Account account, YearMonth month, Item plan, Item usage) {
-        var id = account.id() + ":" + month;
-        if (db.find($.Invoice, id).isEmpty() && db.find($.Rebate, id).isEmpty()) {
-            spend(id, account, plan.amount(), usage.amount());
+        if (db.find($.Invoice, account.id() + ":" + month).isEmpty()) {
+            spend(month.toString(), account, plan.amount(), usage.amount());
         }
+        var spent = spentBy(db.get($.Account, account.id()))
+                .filter(rebate -> rebate.month().equals(month.toString()));
         var items = new ArrayList<>(List.of(plan, usage));
-        db.find($.Rebate, id).ifPresent(rebate -> {
+        spent.findFirst().ifPresent(rebate -> {
             if (rebate.offer() != null) {
                 items.add(new Item(
                         "Discount", plan.amount().multiply(rebate.discount()).negate(), null));
@@ -42,16 +44,24 @@ final class Rebates {
         return items;
     }
 
-    private static void spend(String id, Account account, BigDecimal price, BigDecimal usage) {
+    private static void spend(String month, Account account, BigDecimal price, BigDecimal usage) {
         var offer = bestOffer(account).filter(_ -> price.signum() > 0);
         var discount = offer.map(Offer::discount).orElse(BigDecimal.ZERO).min(BigDecimal.ONE);
         var credits = creditsFor(price.subtract(price.multiply(discount)).add(usage), account);
         if (offer.isPresent() || credits > 0) {
-            db.atomically(tx -> {
-                tx.create($.Rebate, new Rebate(id, offer.map(Offer::id).orElse(null), discount, credits));
-                tx.update($.Account, account.id(), $.Account.credits.minus(credits));
-            });
+            db.tryUpdate(
+                    $.Account,
+                    account.id(),
+                    where($.Account.rebatedMonth.is(month).negated()),
+                    $.Account.rebatedMonth.to(month),
+                    $.Account.rebates.append(
+                            new Rebate(month, offer.map(Offer::id).orElse(null), discount, credits)),
+                    $.Account.credits.minus(credits));
         }
+    }
+
+    private static Stream<Rebate> spentBy(Account account) {
+        return account.rebates() == null ? Stream.empty() : account.rebates().stream();
     }
 
     // They leave either nothing to pay, or enough to be charged.
@@ -70,7 +80,10 @@ final class Rebates {
             offers.add(Offer.upgrade(account.id()));
         }
         return offers.stream()
-                .filter(offer -> db.count($.Rebate, where($.Rebate.offer.is(offer.id()))) < offer.months())
+                .filter(offer -> spentBy(account)
+                                .filter(rebate -> offer.id().equals(rebate.offer()))
+                                .count()
+                        < offer.months())
                 .max(Comparator.comparing(Offer::discount));
     }
 }

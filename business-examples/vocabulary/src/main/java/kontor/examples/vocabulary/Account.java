@@ -1,6 +1,7 @@
 package kontor.examples.vocabulary;
 
 import java.time.Instant;
+import java.util.List;
 import kontor.sdk.AtLeast;
 import kontor.sdk.Do;
 import kontor.sdk.Indexed;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param confirmed when the latest subscription was reported
  * @param cancelled when the last subscription that has ended was cancelled
  * @param overdueSince since when it has had an overdue {@link Debt}, null if it has none
+ * @param rebates what it has spent on its invoices, null if nothing
+ * @param rebatedMonth the month of the last of those
  */
 @Noun
 public record Account(
@@ -53,7 +56,9 @@ public record Account(
         @Nullable Instant subscribed,
         @Nullable Instant confirmed,
         @Nullable Instant cancelled,
-        @Nullable Instant overdueSince) {
+        @Nullable Instant overdueSince,
+        @Nullable List<Rebate> rebates,
+        @Nullable String rebatedMonth) {
     /** Creates an account without a known subscription or a debt. */
     public Account(
             String id,
@@ -81,6 +86,8 @@ public record Account(
                 reengaged,
                 credits,
                 healthScore,
+                null,
+                null,
                 null,
                 null,
                 null,
