@@ -39,11 +39,6 @@
     </dependency>
     <dependency>
       <groupId>kontor</groupId>
-      <artifactId>kontor-seeds</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>kontor</groupId>
       <artifactId>kontor-examples-patterns</artifactId>
       <scope>test</scope>
     </dependency>
@@ -65,4 +60,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>kontor</groupId>
+          <artifactId>kontor-seeds</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

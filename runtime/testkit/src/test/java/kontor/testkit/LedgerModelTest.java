@@ -129,7 +129,9 @@ class LedgerModelTest {
         void charge(Bill bill) {
             story.when($.Payment.charge, new Payment.Charge(bill.id));
             var period = bill.id.replaceFirst("~.*", "");
-            boolean isPaidBefore = bills.stream().anyMatch(other -> other.id.startsWith(period) && other.isVoid && other.paid.compareTo(other.refunded) > 0);
+            boolean isPaidBefore = bills.stream()
+                    .anyMatch(other ->
+                            other.id.startsWith(period) && other.isVoid && other.paid.compareTo(other.refunded) > 0);
             if (bill.paid.signum() == 0 && !bill.isWithdrawn() && !isPaidBefore) {
                 bill.paid = bill.gross(bill.net).subtract(bill.credited);
             }

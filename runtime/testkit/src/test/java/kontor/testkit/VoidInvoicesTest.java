@@ -44,7 +44,9 @@ class VoidInvoicesTest {
         final Rule correct = on($.Tally.echoed, _ -> {
             db.update($.Invoice, FIRST, $.Invoice.status.to(Status.VOID));
             send($.Refund.process, refund("90"));
-            send($.Payment.charge, new Payment.Charge(send($.Invoice.create, invoice("80")).id()));
+            send(
+                    $.Payment.charge,
+                    new Payment.Charge(send($.Invoice.create, invoice("80")).id()));
         });
     }
 
@@ -64,7 +66,10 @@ class VoidInvoicesTest {
 
     private Rehearsal bill(String amount) {
         return story.when($.Invoice.create, invoice(amount).inSeries("A"))
-                .whenSeeing($.Payment.charge, world -> new Payment.Charge(world.answers($.Invoice.create).getLast().id()));
+                .whenSeeing(
+                        $.Payment.charge,
+                        world -> new Payment.Charge(
+                                world.answers($.Invoice.create).getLast().id()));
     }
 
     private Rehearsal edit(String id, String edits) {
@@ -96,7 +101,10 @@ class VoidInvoicesTest {
 
     @Test
     void aRuleThatVoidsRefundsAndChargesWorksWheneverTheNodeDies() {
-        bill("90").when($.Tally.echoed, new Tally.Hit("t", "", 0)).afterCrashAtEveryStep().then(ends(0, "0.00", "80.00"));
+        bill("90")
+                .when($.Tally.echoed, new Tally.Hit("t", "", 0))
+                .afterCrashAtEveryStep()
+                .then(ends(0, "0.00", "80.00"));
     }
 
     @Test
@@ -114,7 +122,8 @@ class VoidInvoicesTest {
 
     @Test
     void aPeriodWhoseNameBeginsAlikeIsAnother() {
-        story.when($.Invoice.create, invoice("90").forPeriod("12")).when($.Payment.charge, new Payment.Charge("ada:12"));
+        story.when($.Invoice.create, invoice("90").forPeriod("12"))
+                .when($.Payment.charge, new Payment.Charge("ada:12"));
         edit("ada:12", "VOID");
         bill("80").then(ends(0, "90.00", "80.00"));
     }
@@ -123,7 +132,9 @@ class VoidInvoicesTest {
     @ValueSource(strings = {FIRST, "imported-7"})
     void anInvoiceThatCameIntoTheStoreVoidCountsToo(String id) {
         story.given($.Invoice, stored(id, Status.VOID))
-                .given($.Payment, new Payment(id, "ada", id, null, money("90"), Payment.Status.SUCCEEDED, "pi_1", null));
+                .given(
+                        $.Payment,
+                        new Payment(id, "ada", id, null, money("90"), Payment.Status.SUCCEEDED, "pi_1", null));
         bill("80").then(ends(1));
     }
 
@@ -148,7 +159,8 @@ class VoidInvoicesTest {
     void aLinkFindsMoneyThatNobodyHasReportedAndAsksForNoMore() {
         story.when($.Invoice.create, invoice("90"))
                 .when($.CheckoutLink.request, Request.forInvoice(FIRST))
-                .whenCustomers(ada -> assertThat(ada.open(FIRST) && ada.submit(FIRST, TestPaymentMethod.CARD)).isTrue());
+                .whenCustomers(ada -> assertThat(ada.open(FIRST) && ada.submit(FIRST, TestPaymentMethod.CARD))
+                        .isTrue());
         edit(FIRST, "VOID")
                 .when($.Invoice.create, invoice("80"))
                 .when($.CheckoutLink.request, Request.forInvoice(SECOND))

@@ -20,6 +20,7 @@ import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Email.Mail;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.Refund;
 
 /** Dunning: collects every invoice whose payment has failed, and suspends its account while it is overdue. */
 public final class Dunning implements Business {
@@ -88,12 +89,16 @@ public final class Dunning implements Business {
 
     /** Money that needs attention. */
     static final class Incidents {
-        // A business that takes orders refunds those itself.
+        // A business that takes orders refunds those itself, if it still knows the order.
         final Rule unexpected = on($.Payment.unexpected, paid -> {
-            if (db.find($.CheckoutLink, paid.link())
-                    .filter(link -> link.purpose() == CheckoutLink.Purpose.INVOICE)
-                    .isPresent()) {
+            if (db.get($.Payment, paid.link()).invoice() != null) {
                 send($.Refund.process, paid.refund());
+            }
+            sleep(days(1));
+            if (db.find($.Refund, paid.payment())
+                    .filter(refund -> refund.status() != Refund.Status.REFUSED)
+                    .isEmpty()) {
+                api.slack.send("billing", "The payment " + paid.payment() + " was not owed, and has not been refunded");
             }
         });
 

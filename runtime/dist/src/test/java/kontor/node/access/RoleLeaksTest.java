@@ -55,7 +55,8 @@ class RoleLeaksTest {
         // The link of a task is its own credential.
 
         assertThat(answered)
-                .containsOnly("", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "pay", "unsubscribe");
+                .containsOnly(
+                        "", "console", "health", "api", "auth", "mcp", "webhooks", "decide", "pay", "unsubscribe");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package kontor.kernel.entity;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.Set;
 import java.util.TreeSet;
@@ -74,8 +74,7 @@ final class IssuedInvoices {
             return "has been issued, so only its status can change, and not " + String.join(", ", fields) + remedy(old);
         }
         if (!old.path("status").asText().equals("open") && fields.stream().anyMatch(MONEY::contains)) {
-            return "is " + old.path("status").asText()
-                    + ", so its amounts cannot change" + remedy(old);
+            return "is " + old.path("status").asText() + ", so its amounts cannot change" + remedy(old);
         }
         return mismatch(old) == null || invoice.hasNonNull("reference") ? mismatch(invoice) : null;
     }

@@ -62,13 +62,49 @@ public record Invoice(
         @Nullable Boolean paidBeforeVoid) {
 
     /** Creates an invoice that was not voided after its payment. */
-    public Invoice(String id, String account, BigDecimal amount, List<Item> items, Status status, @Nullable String period,
-            @Nullable Currency currency, @Nullable Prices prices, @Nullable BigDecimal net, @Nullable BigDecimal tax,
-            @Nullable List<Tax> taxes, @Nullable BigDecimal rounding, @Nullable String series, @Nullable Long number,
-            @Nullable String reference, @Nullable Details details, @Nullable BigDecimal credited, @Nullable String corrects,
-            @Nullable String correctsReference, @Nullable BigDecimal roundTo) {
-        this(id, account, amount, items, status, period, currency, prices, net, tax, taxes, rounding, series, number,
-                reference, details, credited, corrects, correctsReference, roundTo, null);
+    public Invoice(
+            String id,
+            String account,
+            BigDecimal amount,
+            List<Item> items,
+            Status status,
+            @Nullable String period,
+            @Nullable Currency currency,
+            @Nullable Prices prices,
+            @Nullable BigDecimal net,
+            @Nullable BigDecimal tax,
+            @Nullable List<Tax> taxes,
+            @Nullable BigDecimal rounding,
+            @Nullable String series,
+            @Nullable Long number,
+            @Nullable String reference,
+            @Nullable Details details,
+            @Nullable BigDecimal credited,
+            @Nullable String corrects,
+            @Nullable String correctsReference,
+            @Nullable BigDecimal roundTo) {
+        this(
+                id,
+                account,
+                amount,
+                items,
+                status,
+                period,
+                currency,
+                prices,
+                net,
+                tax,
+                taxes,
+                rounding,
+                series,
+                number,
+                reference,
+                details,
+                credited,
+                corrects,
+                correctsReference,
+                roundTo,
+                null);
     }
 
     /** Creates an invoice without details or credit notes. */
