@@ -145,6 +145,24 @@ public final class VirtualStripe {
         return true;
     }
 
+    /** Gives a session the outcome of a real one, if that has any. */
+    public synchronized void completeLike(String session, Session real) {
+        if (sessions.get(session) instanceof Visit visit
+                && real.completion() instanceof StripeCheckout.Completion done) {
+            visit.intent = new Intent(
+                    done.intent(),
+                    visit.customer(),
+                    visit.wanted.link(),
+                    Objects.requireNonNullElse(visit.wanted.amount(), BigDecimal.ZERO),
+                    visit.wanted.currency(),
+                    real.state() == State.FAILED
+                            ? Objects.requireNonNullElse(done.declineCode(), "generic_decline")
+                            : null,
+                    real.state() == State.PROCESSING ? Instant.MAX : Instant.MIN,
+                    new HashMap<>());
+        }
+    }
+
     private static Instant decided(Method method, Instant now) {
         return method.isDebit() ? now.plus(DEBIT) : now;
     }

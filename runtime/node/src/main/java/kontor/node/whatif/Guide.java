@@ -17,6 +17,11 @@ interface Guide {
         return null;
     }
 
+    /** Returns the recorded step whose place the current one takes, even if it has another request. */
+    default @Nullable StepRecord counterpart() {
+        return null;
+    }
+
     /**
      * Returns the outcome of the current step, which reads or writes.
      *

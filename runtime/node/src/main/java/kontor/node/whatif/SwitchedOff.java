@@ -16,6 +16,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
 import kontor.kernel.model.SchemaFiller;
 import kontor.kernel.model.Shapes;
+import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.provision.Resources;
 import kontor.kernel.provision.Secrets;
 import kontor.kernel.provision.Settings;
@@ -25,6 +26,7 @@ import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
+import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.sdk.KontorException;
 import kontor.sdk.StoredFile;
@@ -156,6 +158,7 @@ final class SwitchedOff implements Outside {
         public JsonNode call(Witness.Call call) throws IOException {
             var recorded = guide.recorded();
             if (recorded == null) {
+                repeatCustomer(call);
                 return standIn(call);
             }
             return switch (recorded.outcome()) {
@@ -163,6 +166,22 @@ final class SwitchedOff implements Outside {
                 case Outcome.Refused refused -> throw refused.thrown();
                 case null -> throw new IOException("it has not succeeded in production");
             };
+        }
+
+        // Another price makes another Checkout session. Its customer is assumed to do what they did in production.
+        private void repeatCustomer(Witness.Call call) {
+            if (guide.counterpart() instanceof StepRecord was
+                    && was.target().equals("stripe." + StripeCheckout.LIST)
+                    && was.outcome() instanceof Outcome.Done(var value)) {
+                for (var session : value.path("items")) {
+                    if (session.path("id").equals(was.request().path("known"))) {
+                        defaults.stripeAccount()
+                                .completeLike(
+                                        call.request().path("known").asText(),
+                                        Json.as(session, StripeCheckout.Session.class));
+                    }
+                }
+            }
         }
 
         private JsonNode standIn(Witness.Call call) {

@@ -196,6 +196,11 @@ final class Trace implements Guide {
     }
 
     @Override
+    public @Nullable StepRecord counterpart() {
+        return current == null ? null : current.recorded();
+    }
+
+    @Override
     public void assumes() {
         standing = standing.guessed();
         countAssumption();
