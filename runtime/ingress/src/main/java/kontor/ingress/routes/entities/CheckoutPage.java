@@ -50,7 +50,11 @@ record CheckoutPage(String href, Instant now) {
         var money = switch (payment == null ? Payment.Status.DECLINED : payment.status()) {
             case SUCCEEDED -> "Your payment has arrived all the same. Do not pay again.";
             case DUE -> "A payment is still with your bank, and may go through. Do not pay again.";
-            case DECLINED -> "Nothing was charged through this link.";
+            // Another intent may have brought money of its own, as for an amount that a restore has lost.
+            case DECLINED ->
+                link.progress().booked().stream().allMatch(intent -> intent.equals(link.intent()))
+                        ? "Nothing was charged through this link."
+                        : "";
         };
         return page(410, link, heading, money + CONTACT);
     }
