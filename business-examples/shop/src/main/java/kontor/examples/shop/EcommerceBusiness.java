@@ -355,10 +355,10 @@ public final class EcommerceBusiness implements Business {
             return !NEEDS_CUSTOMER.contains(requireNonNullElse(link.declineCode(), "")) && db.count($.Order, lost) == 0;
         }
 
-        // The bank's words are for the customer, and Kontor's errors are not
+        // The bank's words are for the customer; without an intent, the error is Kontor's
         static void decline(Order order, Payment payment) {
             var error = payment.error();
-            cancel(order, PENDING, error == null || error.contains("KON-") ? "the payment was declined" : error);
+            cancel(order, PENDING, error == null || payment.intent() == null ? "the payment was declined" : error);
         }
     }
 

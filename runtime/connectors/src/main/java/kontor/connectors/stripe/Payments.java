@@ -51,12 +51,13 @@ final class Payments {
         var charge = new Charge(amount, request.currency().strip());
         var named = customers.named(request.customer());
         try {
-            var created = IdempotentCreate.create(attempt, () -> tried(attempt, named, charge), () -> {
-                var params = params(request, named, new Marks(attempt))
-                        .setAmount(amount)
-                        .build();
-                return key -> stripe.v1().paymentIntents().create(params, key);
-            });
+            var created = IdempotentCreate.create(
+                    attempt, () -> unrefunded(tried(attempt, named, charge), request, attempt), () -> {
+                        var params = params(request, named, new Marks(attempt))
+                                .setAmount(amount)
+                                .build();
+                        return key -> stripe.v1().paymentIntents().create(params, key);
+                    });
             return new PaymentIntent(
                     created.getId(),
                     status(created),
@@ -104,6 +105,22 @@ final class Payments {
             }
             throw e;
         }
+    }
+
+    // The payment of a link that a restore has lost may have been given back, and then pays for nothing.
+    private com.stripe.model.@Nullable PaymentIntent unrefunded(
+            com.stripe.model.@Nullable PaymentIntent found, NewPaymentIntent request, CallAttempt attempt)
+            throws StripeException {
+        if (found == null
+                || request.present() == null
+                || found.getLatestCharge() == null
+                || new Marks(attempt).isOfStep(found.getMetadata())) {
+            return found;
+        }
+        return Boolean.TRUE.equals(
+                        stripe.v1().charges().retrieve(found.getLatestCharge()).getRefunded())
+                ? null
+                : found;
     }
 
     // The name may by now stand for another customer as well, or for nobody: then everybody's payments are searched.

@@ -27,24 +27,28 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge b076a52ccf0914db9378da2938b69047
-                            BuiltIn.Billing.credit dd0ea35ec23faf21eddd17197734d08e
+                            BuiltIn.Billing.charge fb633beb7d71a2964107e561aeaa7fea
+                            BuiltIn.Billing.credit 99614880a32c4a2614e0dd9a811f862c
                             BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
-                            BuiltIn.Billing.payment 702c44dd752e39a06f27431848961256
-                            BuiltIn.Billing.pendingPayment 6b8a1a612a69438b2a4e53c74c112965
+                            BuiltIn.Billing.payment f47942fe8d384ee2a29f67b7c8ecba1c
+                            BuiltIn.Billing.pendingPayment f75adc0138d4a7a4a862da7afec66af5
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
                             BuiltIn.Billing.refund 3e32b5f88edaf97bce0a635e22498583
-                            BuiltIn.Checkout.advance ffb36760a64ae8453e25573a094cd3e1
+                            BuiltIn.Checkout.advance aecc0135f18502af74ddd483d2964d9a
                             BuiltIn.Checkout.cancel 2f88ef64735212ec24a41dc63c3fbfb7
                             BuiltIn.Checkout.request 98dd118943cc5b88b0534979f19280ad
                             BuiltIn.Checkout.webhook 884d58d7541e2a1ab9d83cd457229468
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
                             BuiltIn.Keys.generateKey a97797dac1275ffd39dd7c471e3e8e51
-                            BuiltIn.Mail.send b771dd406c6e17f475fb1a75f8969428
+                            BuiltIn.Mail.send e4f90ed44d0828f293f641070180829b
                             BuiltIn.Notes.event 0797da3823b885ecff50229a1d6737ef
                             BuiltIn.Notes.usage d468da8df48e26583e6ff704b45a6c0a
+                            BuiltIn.Reconciliation.check 4ce24c3d78ae4130bb94900aeee39c57
+                            BuiltIn.Reconciliation.checkouts a888ea798dba00a867e0ccd419acd93e
+                            BuiltIn.Reconciliation.disputes 636e372da23218e49dd41bcbd0e67de1
+                            BuiltIn.Reconciliation.webhook a2afdb98e481d9c9db2408656cc308ab
                             BuiltIn.Slack.post aa29e0a9eb884f234406621bf4186fbb
                             BuiltIn.Tasks.complete 3f5fc3871b6a806da8b5a9ac2976bb0e
                             BuiltIn.Tasks.reassign 0ada3772bbbc2e4eeb817fee83c250ef
