@@ -119,7 +119,9 @@ class TenantIsolationTest {
         compareAll(seed, "staff");
 
         if (Seeds.areFixed()) {
+            // Each new route shifts the draws, so either form of an entity's path counts.
             assertThat(succeeded)
+                    .map(route -> route.replace("/id/{id}", "/{id}"))
                     .contains(
                             "GET /db/Show",
                             "GET /db/Booking/count",
