@@ -29,7 +29,7 @@ final class RehearsalModel {
     private RehearsalModel() {}
 
     static Model model(List<Class<? extends Business>> businesses) {
-        return deterministic(businesses).model();
+        return deterministic(businesses).model().withoutReconciliation();
     }
 
     /** Like {@link #code}, and fails if a rule is not deterministic. */

@@ -19,12 +19,14 @@ import java.util.function.Consumer;
 import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Rule;
+import kontor.sdk.api.StripeApi;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Presence;
 import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.Refund;
 import kontor.sdk.spi.Code;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
@@ -231,6 +233,54 @@ class CheckoutLinksTest {
                 .then(world -> assertThat(world.deliveries())
                         .map(Delivery::body)
                         .containsExactly("OPEN no_payment_method PAID"));
+    }
+
+    @Test
+    void theSavedCardIsTriedAgainOnceTheKeyIsAccepted() {
+        var story = rehearse(Seller.class).answeringEach("stripe", "createPaymentIntent", (_, call) -> {
+            if (call == 1) {
+                throw new KontorException(Code.STRIPE_KEY_REFUSED, "Stripe refuses the key");
+            }
+            return new StripeApi.PaymentIntent("pi_1", "succeeded", money("30.00"), "ada", null);
+        });
+        sale(story).thenAnswers($.CheckoutLink.request, CheckoutLink::isPaid);
+    }
+
+    @Test
+    void aRefundWaitsForMoneyThatIsNotBookedYetAndItsOrderCannotBeRepeated() {
+        for (var method : List.of(CARD, DEBIT)) {
+            asked().whenCustomers(ada -> ada.open("o"))
+                    .whenCustomers(ada -> ada.submit("o", method))
+                    .when($.Refund.process, new Refund.Process(null, "o", money("30")))
+                    .after(days(8))
+                    .then(ends("PAID", "0.00"))
+                    .when($.CheckoutLink.request, ORDER)
+                    .thenFails("KON-4230");
+        }
+    }
+
+    @Test
+    void aCreditNoteFromTheTimeOfAFailedDebitIsOffsetByTheNextPayment() {
+        invoiced()
+                .whenPays(INVOICE, TestPaymentMethod.FAILING_DEBIT)
+                .when($.Invoice.credit, new Invoice.Credit(INVOICE, items("30")))
+                .after(days(8))
+                .when($.CheckoutLink.request, Request.forInvoice(INVOICE))
+                .whenPays(INVOICE, CARD)
+                .then(ends("FAILED PAID", "60.00"))
+                .then(world ->
+                        assertThat(world.list($.Invoice)).map(Invoice::status).containsOnly(Invoice.Status.PAID));
+    }
+
+    @Test
+    void aLinkFailsIfStripeRefusesItsAmount() {
+        asked().when($.CheckoutLink.request, Request.forOrder("o", "ada", money("0.20")))
+                .thenFails("KON-4220")
+                .then(ends("FAILED"));
+        invoiced()
+                .when($.Invoice.credit, new Invoice.Credit(INVOICE, items("89.80")))
+                .whenPays(INVOICE, CARD)
+                .then(ends("FAILED"));
     }
 
     @Test

@@ -169,6 +169,36 @@ class VoidInvoicesTest {
     }
 
     @Test
+    void aTransferStillCountsAfterASecondPaymentThroughTheLinkWasRefunded() {
+        story.when($.Invoice.create, invoice("90"))
+                .when($.CheckoutLink.request, Request.forInvoice(FIRST))
+                .whenCustomers(ada -> ada.open(FIRST));
+        edit(FIRST, "PAID")
+                .whenCustomers(ada -> ada.submit(FIRST, TestPaymentMethod.CARD))
+                .when($.Refund.process, refund("90"));
+        edit(FIRST, "VOID");
+        bill("80").then(ends(1, "0.00"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"40.00", "500.00"})
+    void anOldPageDoesNotPayAnInvoiceThatWasCreatedAgain(String amount) {
+        story.when($.Invoice.create, invoice("90"))
+                .when($.CheckoutLink.request, Request.forInvoice(FIRST))
+                .whenCustomers(ada -> ada.open(FIRST));
+        edit(FIRST, "delete")
+                .when($.Invoice.create, invoice(amount))
+                .whenCustomers(ada -> ada.submit(FIRST, TestPaymentMethod.CARD))
+                .after(days(1))
+                .thenNothingSends($.Payment.succeeded)
+                .whenSeeing(
+                        $.Refund.process,
+                        world -> world.sent($.Payment.unexpected).getFirst().refund())
+                .whenPays(FIRST, TestPaymentMethod.CARD)
+                .then(ends(0, "0.00", amount));
+    }
+
+    @Test
     void aDebitThatSettlesAfterTheVoidIsUnexpected() {
         story.givenPaymentMethod("ada", TestPaymentMethod.DEBIT);
         bill("90");

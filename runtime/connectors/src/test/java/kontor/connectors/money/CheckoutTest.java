@@ -256,6 +256,20 @@ class CheckoutTest {
         assertThat(list(id)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRepeatedOrderTakesTheMoneyOfALostLinkUnlessItWasRefunded(boolean isRefunded) throws IOException {
+        var lost = pay(create())
+                .put("customer", "cus_1")
+                .put("latest_charge", "ch_1")
+                .put("created", Instant.now().getEpochSecond());
+        lost.putObject("metadata").put("kontor_for", "payment:o-1");
+        stripe.add("charge", "ch_1").put("refunded", isRefunded);
+        saveAsDefault("pm_2");
+
+        assertThat(charge(ADA, null, false).id().equals("intent_1")).isNotEqualTo(isRefunded);
+    }
+
     @Test
     void aDeletedCustomerKeepsTheirPaymentButGetsNoSession() throws IOException {
         var id = create();

@@ -125,12 +125,16 @@ final class Charging {
                 + " was voided while it was being charged, and its payment has succeeded; refund it");
     }
 
+    static boolean covers(Payment payment, Invoice invoice) {
+        return payment.order() == null
+                && Amounts.isSame(payment.currency(), invoice.currency())
+                && payment.amount().compareTo(Amounts.round(invoice.amount(), invoice.currency())) <= 0
+                && payment.amount().compareTo(Amounts.round(invoice.amountAfterCredits(), invoice.currency())) >= 0;
+    }
+
     // The id may have been that of an order, or of an invoice that was deleted or edited.
     static void requireCovers(Payment payment, Invoice invoice) {
-        if (payment.order() != null
-                || !Amounts.isSame(payment.currency(), invoice.currency())
-                || payment.amount().compareTo(Amounts.round(invoice.amount(), invoice.currency())) > 0
-                || payment.amount().compareTo(Amounts.round(invoice.amountAfterCredits(), invoice.currency())) < 0) {
+        if (!covers(payment, invoice)) {
             throw refuse(
                     "the payment " + payment.id() + " was made " + (payment.order() == null ? "" : "for an order, ")
                             + "with " + Amounts.text(payment.amount(), payment.currency())

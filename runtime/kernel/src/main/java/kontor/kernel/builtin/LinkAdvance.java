@@ -100,14 +100,29 @@ final class LinkAdvance {
         } else if (link.waitsForCustomer() && terms != null && chargesFirst(terms)) {
             hold();
         } else if (link.waitsForCustomer() && (terms != null || reason == Reason.TRIED || reason == Reason.VISIT)) {
-            // The payment shows why its charge has failed, also while Stripe cannot be reached.
-            money.save();
-            sessionUrl = sessions.offer();
-            link.visited = reason == Reason.VISIT ? now() : link.visited;
+            offer();
         }
         if (!link.waitsForCustomer()) {
             sessions.close();
         }
+    }
+
+    private void offer() {
+        var isVisit = step.reason() == Reason.VISIT;
+        // The payment shows why its charge has failed, also while Stripe cannot be reached.
+        money.save();
+        try {
+            sessionUrl = sessions.offer();
+        } catch (KontorException refused) {
+            // Nobody will wait for the link of a refused request, and nobody can pay an amount that Stripe does not
+            // take.
+            if (link.session == null
+                    && (!isVisit || String.valueOf(refused.getMessage()).contains("amount_too_"))) {
+                link.ending = Status.FAILED;
+            }
+            throw refused;
+        }
+        link.visited = isVisit ? now() : link.visited;
     }
 
     private static boolean chargesFirst(LinkTerms terms) {

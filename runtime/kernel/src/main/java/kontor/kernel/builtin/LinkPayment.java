@@ -67,19 +67,7 @@ final class LinkPayment {
                 link.ending = Status.FAILED;
             }
         } else if (outcome.status() == Payment.Status.SUCCEEDED && outcome.intent() instanceof String intent) {
-            var surplus = new Payment(
-                    intent,
-                    link.account,
-                    null,
-                    null,
-                    outcome.amount(),
-                    outcome.status(),
-                    intent,
-                    null,
-                    outcome.currency());
-            if (db.tryCreate($.Payment, surplus)) {
-                unexpected(surplus);
-            }
+            surplus(outcome, intent);
         }
         if (outcome.status() != Payment.Status.DUE && outcome.intent() != null) {
             link.booked.add(outcome.intent());
@@ -90,18 +78,60 @@ final class LinkPayment {
         var payment = Charging.with(
                 link.payment(), outcome.status(), outcome.intent(), outcome.error(), outcome.declineCode());
         link.payment = payment;
-        // An open invoice is owed even if its link is closed.
         if (link.hasMoney() && link.purpose == Purpose.INVOICE) {
-            var open = where($.Invoice.status.is(Invoice.Status.OPEN));
-            link.abandoned = db.tryUpdate($.Invoice, link.id, open, $.Invoice.status.to(Invoice.Status.PAID))
-                            .isEmpty()
-                    && payment.intent() != null;
+            if (payment.intent() instanceof String intent && isForOtherTerms(payment)) {
+                surplus(payment, intent);
+                link.payment = waiting(payment);
+                return;
+            }
+            // An open invoice is owed even if its link is closed.
+            link.abandoned = !payInvoice(payment) && payment.intent() != null;
         }
         if (link.hasMoney() && link.abandoned) {
             link.ending = Status.CANCELLED;
             unexpected(payment);
         } else if (reportsDecline || payment.status() != Payment.Status.DECLINED) {
             link.events.add(() -> Charging.announce(payment));
+        }
+    }
+
+    // An invoice without a number can be edited, or deleted and created again, while its page is open.
+    private boolean isForOtherTerms(Payment payment) {
+        return db.find($.Invoice, link.id)
+                .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
+                .filter(invoice ->
+                        !Charging.covers(payment, invoice) || !invoice.account().equalsIgnoreCase(payment.account()))
+                .isPresent();
+    }
+
+    private boolean payInvoice(Payment payment) {
+        var paid = markPaid(link.id);
+        // A credit note that was issued during a failed debit has now been offset, unless another is just being issued.
+        if (paid != null && paid.credited() != null && paid.amountAfterCredits().compareTo(payment.amount()) == 0) {
+            var notes = db.list($.Invoice, where($.Invoice.corrects.is(link.id)));
+            if (new CreditNotes(paid, notes).amountLeft().compareTo(payment.amount()) == 0) {
+                notes.forEach(note -> markPaid(note.id()));
+            }
+        }
+        return paid != null;
+    }
+
+    private static @Nullable Invoice markPaid(String invoice) {
+        return db.tryUpdate(
+                        $.Invoice,
+                        invoice,
+                        where($.Invoice.status.is(Invoice.Status.OPEN)),
+                        $.Invoice.status.to(Invoice.Status.PAID))
+                .orElse(null);
+    }
+
+    /** Stores money that the link's own payment cannot hold. */
+    private void surplus(Payment outcome, String intent) {
+        var surplus = new Payment(
+                intent, link.account, null, null, outcome.amount(), outcome.status(), intent, null, outcome.currency());
+        link.booked.add(intent);
+        if (db.tryCreate($.Payment, surplus)) {
+            unexpected(surplus);
         }
     }
 

@@ -95,7 +95,7 @@ final class LinkSessions {
         var isKept = session.state() == State.SUCCEEDED
                 && completion.saveMethod()
                 && stripe(StripeCheckout.KEEP_METHOD, session.id(), Boolean.class);
-        if (session.state() != State.PROCESSING && !link.booked.contains(completion.intent())) {
+        if (session.state() != State.PROCESSING) {
             link.booked.add(completion.intent());
             if (link.payment == null && link.ending == null) {
                 link.ending = isKept ? Status.SAVED : Status.FAILED;

@@ -3,8 +3,10 @@ package kontor.kernel.builtin;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Currency;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Page;
@@ -20,7 +22,7 @@ final class LinkState {
     final String id;
     final Purpose purpose;
     final Instant created;
-    final List<String> booked;
+    final Set<String> booked;
     String account;
     Status status;
     Instant expires;
@@ -73,7 +75,7 @@ final class LinkState {
         customer = progress.customer();
         session = progress.session();
         payment = progress.payment();
-        booked = new ArrayList<>(progress.booked());
+        booked = new LinkedHashSet<>(progress.booked());
         awaitsBank = progress.awaitsBank();
         abandoned = progress.abandoned();
         created = progress.created();

@@ -49,7 +49,14 @@ record LinkTerms(
             return new LinkTerms(request, customer, request.currency(), null, "Payment method");
         }
         var wanted = Charging.wanted(id, customer, request.amount(), request.currency(), null, id);
-        db.find($.Payment, id).ifPresent(known -> Charging.requireSame(known, wanted));
+        db.find($.Payment, id).ifPresent(known -> {
+            Charging.requireSame(known, wanted);
+            if (known.status() == Payment.Status.SUCCEEDED
+                    && known.intent() != null
+                    && Charging.refunded(known).compareTo(known.amount()) >= 0) {
+                throw LinkState.invalid(id, "was paid and refunded; give a new order an id of its own");
+            }
+        });
         return new LinkTerms(request, customer, request.currency(), wanted, "Order " + id);
     }
 

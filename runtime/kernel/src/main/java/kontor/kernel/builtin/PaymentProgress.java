@@ -1,6 +1,8 @@
 package kontor.kernel.builtin;
 
+import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.sleep;
 
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink.Advance;
@@ -9,6 +11,8 @@ import kontor.sdk.builtin.Payment;
 
 /** Tells a rule that does not collect a payment how far it has come. */
 final class PaymentProgress {
+    private static final int DAYS = 90;
+
     private PaymentProgress() {}
 
     /** Lets its checkout link find that it has been paid, or stop asking for what is not owed. */
@@ -17,6 +21,18 @@ final class PaymentProgress {
                 ? payment
                 : send($.CheckoutLink.advance, Advance.of(payment.id(), Reason.LOOK))
                         .payment();
+    }
+
+    /** Also waits while money is on its way through its link. */
+    static Payment decided(Payment payment) {
+        var seen = current(payment);
+        for (int day = 0;
+                day < DAYS && seen.link() != null && seen.status() == Payment.Status.DUE && mayBeTaken(seen);
+                day++) {
+            sleep(days(1));
+            seen = current(seen);
+        }
+        return seen;
     }
 
     /** Whether it has succeeded, is pending at the provider, or is in flight. */

@@ -38,7 +38,8 @@ final class Refunding {
                 ? db.find($.Payment, wanted.order()).map(Payment::currency).orElse(null)
                 : wanted.currency();
         var refund = due(known, refund(id, wanted, currency));
-        var payment = db.find($.Payment, wanted.order()).orElse(null);
+        var payment =
+                db.find($.Payment, wanted.order()).map(PaymentProgress::decided).orElse(null);
         // The payment may be newer than the first read, which the runs of an earlier release lack.
         if (currency == null && payment != null && payment.currency() != null) {
             refund = db.upsert($.Refund, refund(id, wanted, payment.currency()));

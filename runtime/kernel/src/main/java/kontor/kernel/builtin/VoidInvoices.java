@@ -44,7 +44,7 @@ final class VoidInvoices {
             // What is owed for a credited invoice stays in the books as an open credit note.
             var paid = other == null || other.status() == Invoice.Status.VOID ? paid(id, other) : null;
             if (paid != null) {
-                var held = paid.amount().subtract(repaid(id));
+                var held = paid.amount().add(paidBesides(paid, other)).subtract(repaid(id));
                 if (held.signum() > 0) {
                     throw refusal(invoice, paid, held);
                 }
@@ -88,6 +88,16 @@ final class VoidInvoices {
                                         null,
                                         invoice.currency())
                                 : null);
+    }
+
+    // A link's money is unexpected if the invoice had already been paid in another way.
+    private static BigDecimal paidBesides(Payment payment, @Nullable Invoice invoice) {
+        return invoice != null
+                        && Boolean.TRUE.equals(invoice.paidBeforeVoid())
+                        && payment.link() != null
+                        && !db.get($.CheckoutLink, payment.id()).isPaid()
+                ? invoice.amount()
+                : BigDecimal.ZERO;
     }
 
     // A rule cannot wait for Refund.process, so a refund counts while it is under way.

@@ -43,7 +43,8 @@ public final class Resumption implements Trial {
             "e97b91ffd7ab24a526e81168aaac2734",
             "f0f92f687284fdff4e2042734e0d46cd",
             "44718db08b0405637f56107fb013de3e",
-            "b771dd406c6e17f475fb1a75f8969428");
+            "b771dd406c6e17f475fb1a75f8969428",
+            "3e32b5f88edaf97bce0a635e22498583");
 
     private final Ticket ticket;
     private final RunHost host;

@@ -64,7 +64,7 @@ public record CheckoutLink(
         PAID,
         /** The payment method is the customer's default. */
         SAVED,
-        /** The bank has refused after the customer had left the page, as it may for a debit. */
+        /** The bank has refused after the customer had left the page, as it may for a debit; or Stripe has refused to show the page. */
         FAILED,
         /** The customer has not used it in time. */
         EXPIRED,
