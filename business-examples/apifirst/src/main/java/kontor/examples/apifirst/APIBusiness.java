@@ -76,6 +76,11 @@ public final class APIBusiness implements Business {
             })
             .parallel();
 
+    // A key without an account is served, so it must not outlive one
+    final Rule revoke = on(
+            $.Account.deleted,
+            account -> each($.ApiKey, where($.ApiKey.account.is(account.id())), key -> db.delete($.ApiKey, key.id())));
+
     // Auto-scaling billing: for each account the calls of the month that has ended
     final Rule billing = every($.Monthly, () -> {
                 var month = YearMonth.from(now().atZone(UTC)).minusMonths(1);
@@ -83,7 +88,7 @@ public final class APIBusiness implements Business {
                 each($.Account, account -> {
                     var usage = db.count($.Usage, usageOf(account.id(), month));
                     if (usage > 0) {
-                        var plan = account.plan() == null ? account.boughtPlan() : account.plan();
+                        var plan = account.plan() == null ? account.endedPlan() : account.plan();
                         var calls = new Invoice.Item("API calls", calculateCharge(usage, plan), usage);
                         var invoice = send($.Invoice.create, invoiceFor(account.id(), month + "-api", calls));
 

@@ -3,6 +3,8 @@ package kontor.examples.apifirst;
 import static kontor.examples.vocabulary.Account.Status.ACTIVE;
 import static kontor.examples.vocabulary.Plan.FREE;
 import static kontor.examples.vocabulary.Plan.PRO;
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.seconds;
 import static kontor.testkit.Rehearsal.rehearse;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,8 +15,11 @@ import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Plan;
 import kontor.sdk.Allowance;
+import kontor.sdk.Business;
+import kontor.sdk.Rule;
 import kontor.sdk.builtin.API.Called;
 import kontor.sdk.builtin.API.Response;
+import kontor.sdk.builtin.ApiKey;
 import kontor.sdk.builtin.Usage;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
@@ -154,6 +159,19 @@ class CallsTest {
             assertThat(statuses(world)).containsExactly(200, 200, 402, 402, 402);
             assertThat(world.list($.Usage)).hasSize(2);
         });
+    }
+
+    static final class Clerk implements Business {
+        final Rule delete = on($.Account.changeCard, wanted -> db.delete($.Account, wanted.account()));
+    }
+
+    @Test
+    void aDeletedAccountLosesItsKeys() {
+        rehearse(APIBusiness.class, Clerk.class)
+                .given($.Account, Account.of("gone", null, null, PRO, Account.Status.CANCELLED, null))
+                .given($.ApiKey, new ApiKey("k", "gone", "h"))
+                .when($.Account.changeCard, new Account.ChangeCard("gone"))
+                .then(world -> assertThat(world.list($.ApiKey)).isEmpty());
     }
 
     @Test

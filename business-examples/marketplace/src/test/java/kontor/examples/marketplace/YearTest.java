@@ -16,6 +16,7 @@ import kontor.examples.vocabulary.Payout;
 import kontor.examples.vocabulary.Purchase.Initiated;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Refund;
+import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class YearTest {
     @Test
+    @Seeded
     void everyPaymentBuysOneLicenceOrIsRefunded() {
         Seeds.first(1).forEach(seed -> {
             var random = new Random(seed);

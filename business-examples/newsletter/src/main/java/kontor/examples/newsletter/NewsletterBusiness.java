@@ -19,6 +19,7 @@ import kontor.examples.vocabulary.Person;
 import kontor.examples.vocabulary.Readership;
 import kontor.sdk.Audience;
 import kontor.sdk.Business;
+import kontor.sdk.MailAddress;
 import kontor.sdk.Question;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.CheckoutLink;
@@ -95,7 +96,8 @@ public final class NewsletterBusiness implements Business {
                     db.tryCreate($.Readership, new Readership(id, reader.id(), INVITED, null, false));
                     Readers.move(id, CANCELLED, INVITED);
 
-                    var terms = "The whole newsletter for " + monthlyPrice + " EUR a month, until you cancel";
+                    var terms = "The whole newsletter for " + monthlyPrice
+                            + " EUR a month, charged in advance from today until you cancel";
                     var link = send(
                             $.CheckoutLink.request,
                             Request.forPaymentMethod(id, id).describedAs(terms));
@@ -119,7 +121,9 @@ public final class NewsletterBusiness implements Business {
 
         final Rule cancel = on(
                 $.Readership.cancel,
-                wanted -> Readers.cancel(db.get($.Person, wanted.person()).id()));
+                wanted -> Readers.cancel(db.find($.Person, wanted.person())
+                        .orElseGet(() -> db.get($.Person, MailAddress.key(wanted.person())))
+                        .id()));
 
         // Nobody pays for mails that they do not get
         final Rule changed = on($.Person.subscription.changes(), reader -> {

@@ -68,7 +68,7 @@ class SubscriptionTest {
     void aPayingReaderIsChargedEachMonthAndKeepsTheLastOneAfterCancelling() {
         paying(CARD)
                 .after(days(35))
-                .when($.Readership.cancel, new Readership.Cancel(ADA))
+                .when($.Readership.cancel, new Readership.Cancel("Ada@example.com"))
                 .after(days(20))
                 .then(gets(PAID, 2))
                 .after(days(10))

@@ -17,6 +17,7 @@ import kontor.examples.vocabulary.Person;
 import kontor.examples.vocabulary.Readership;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Invoice;
+import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class YearTest {
     @Test
+    @Seeded
     void everyMonthIsPaidOnceAndDelivered() {
         Seeds.first(1).forEach(seed -> {
             var random = new Random(seed);

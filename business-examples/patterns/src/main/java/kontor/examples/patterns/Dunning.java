@@ -134,9 +134,13 @@ public final class Dunning implements Business {
     }
 
     private static void askToPay(String invoice, String template) {
+        var owed = db.get($.Invoice, invoice);
+        var title = owed.items().isEmpty() || owed.period() == null
+                ? ""
+                : owed.items().getFirst().description() + ", invoice for " + owed.period();
         var link = send(
                 $.CheckoutLink.request,
-                Request.forInvoice(invoice).savingMethod().until(in(months(36))));
+                Request.forInvoice(invoice).describedAs(title).savingMethod().until(in(months(36))));
         if (link.isOpen()) {
             send(
                     $.Email.send,

@@ -5,6 +5,7 @@ import static kontor.sdk.Do.*;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.KeyCode;
 import kontor.sdk.Business;
+import kontor.sdk.MailAddress;
 import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email.Mail;
@@ -19,7 +20,9 @@ public final class KeyHandover implements Business {
 
     // The caller does not learn whether the account exists.
     final Rule request = on($.KeyCode.request, wanted -> {
-                var account = db.find($.Account, wanted.account()).orElse(null);
+                var account = db.find($.Account, wanted.account())
+                        .or(() -> db.find($.Account, MailAddress.key(wanted.account())))
+                        .orElse(null);
                 if (account == null
                         || !user.within(perHour(3), "key-code:" + account.id()).allowed()) {
                     return;

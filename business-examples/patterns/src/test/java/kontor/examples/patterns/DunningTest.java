@@ -110,7 +110,11 @@ class DunningTest {
                 .after(days(7))
                 .then(world -> assertThat(world.charges())
                         .extracting(charge -> charge.kept().intValue())
-                        .containsExactly(0, 5));
+                        .containsExactly(0, 5))
+                .then(world -> assertThat(world.deliveries())
+                        .filteredOn(note -> note.to().equals("billing"))
+                        .singleElement()
+                        .matches(note -> note.body().contains("order was not owed")));
     }
 
     @Test

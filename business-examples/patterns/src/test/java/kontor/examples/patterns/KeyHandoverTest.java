@@ -9,6 +9,7 @@ import static kontor.sdk.Do.hours;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.KeyCode;
@@ -25,7 +26,7 @@ class KeyHandoverTest {
         return rehearse(KeyHandover.class)
                 .answering("keys", "token", _ -> RIGHT.code())
                 .given($.Account, account(ADA, PRO))
-                .when($.KeyCode.request, new KeyCode.Request(ADA));
+                .when($.KeyCode.request, new KeyCode.Request(ADA.toUpperCase(Locale.ROOT)));
     }
 
     @Test

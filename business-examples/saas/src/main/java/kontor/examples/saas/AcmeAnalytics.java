@@ -25,6 +25,7 @@ import kontor.examples.vocabulary.Account;
 import kontor.examples.vocabulary.Customer;
 import kontor.examples.vocabulary.Database;
 import kontor.examples.vocabulary.Plan;
+import kontor.examples.vocabulary.Subscription;
 import kontor.examples.vocabulary.UsageRecord;
 import kontor.sdk.Business;
 import kontor.sdk.Missed;
@@ -104,6 +105,14 @@ public final class AcmeAnalytics implements Business {
         // Convert to paid
         final Rule conversion = on($.Subscription.created, subscription -> {
             var before = db.get($.Account, subscription.account());
+            // A change to the free plan ends the paid one
+            if (subscription.plan() == FREE && isSubscriber(before)) {
+                db.update(
+                        $.Account,
+                        before.id(),
+                        $.Account.endedPlan.to(boughtPlan(before)),
+                        $.Account.cancelled.to(now()));
+            }
             var since = isSubscriber(before) ? before.subscribed() : now();
             db.update(
                     $.Account,
@@ -113,6 +122,8 @@ public final class AcmeAnalytics implements Business {
                     $.Account.planReason.clear(),
                     $.Account.subscription.to(subscription.id()),
                     $.Account.confirmed.to(now()),
+                    $.Account.resubscribed.to(
+                            before.subscription() != null || before.status() == CANCELLED || isSubscriber(before)),
                     $.Account.boughtPlan.to(subscription.plan()),
                     since == null ? $.Account.subscribed.clear() : $.Account.subscribed.to(since));
 
@@ -140,15 +151,16 @@ public final class AcmeAnalytics implements Business {
             // Downgrade account after grace period, unless the customer has returned
             var cancelled = now();
             sleep(GRACE);
-            if (!hasUnrecordedReturn(subscription.account())) {
-                db.tryUpdate(
-                        $.Account,
-                        subscription.account(),
-                        Account.endsWith(subscription, cancelled),
-                        $.Account.status.to(CANCELLED),
-                        $.Account.plan.clear(),
-                        $.Account.boughtPlan.to(subscription.plan()),
-                        $.Account.cancelled.to(cancelled));
+            var account = db.get($.Account, subscription.account());
+            if (!hasUnrecordedReturn(account)
+                    && !close(account, subscription, cancelled)
+                    && isSubscriber(account)
+                    && account.confirmed() != null
+                    && account.confirmed().isBefore(cancelled)) {
+                api.slack.send(
+                        "billing",
+                        account.id() + " has cancelled " + subscription.id() + ", but is still billed for "
+                                + account.subscription());
             }
         });
     }
@@ -190,6 +202,14 @@ public final class AcmeAnalytics implements Business {
                     var justLeft = $.Account.cancelled.atLeast(startOf(month).minus(GRACE));
 
                     each($.Account, where(open.or(justLeft)), account -> {
+                        // A month that is billed again keeps its invoice, although the plan may have changed
+                        var billed = db.find($.Invoice, account.id() + ":" + month);
+                        if (billed.filter(invoice ->
+                                        invoice.status() == Invoice.Status.PAID && invoice.credited() == null)
+                                .isPresent()) {
+                            return;
+                        }
+
                         // Calculate charges
                         var plan = planToBill(account, month);
                         var usage = callsOf(account, month);
@@ -265,10 +285,23 @@ public final class AcmeAnalytics implements Business {
                 .orElseThrow(() -> refuse("there is an account for " + fresh.id() + " already"));
     }
 
+    // A subscriber's last month is billed afterwards, at the plan that was bought.
+    private static boolean close(Account account, Subscription.Terms terms, Instant cancelled) {
+        var ending = Account.endsWith(terms, cancelled);
+        var status = $.Account.status.to(CANCELLED);
+        var plan = $.Account.plan.clear();
+        var billed = $.Account.endedPlan.to(boughtPlan(account));
+        var closed = isSubscriber(account)
+                ? db.tryUpdate($.Account, account.id(), ending, status, plan, billed, $.Account.cancelled.to(cancelled))
+                : db.tryUpdate($.Account, account.id(), ending, status, plan);
+        return closed.isPresent();
+    }
+
     // An account of an earlier release does not name its subscription.
-    private static boolean hasUnrecordedReturn(String account) {
-        return db.get($.Account, account).subscription() == null
-                && next($.Subscription.created, about(account), Duration.ZERO).isPresent();
+    private static boolean hasUnrecordedReturn(Account account) {
+        return account.subscription() == null
+                && next($.Subscription.created, about(account.id()), Duration.ZERO)
+                        .isPresent();
     }
 
     // Every month from the subscription to its cancellation is billed, unless the account was suspended throughout.
@@ -277,7 +310,10 @@ public final class AcmeAnalytics implements Business {
                 && (account.subscribed() == null || account.subscribed().isBefore(now()));
         var left = account.cancelled() != null && !account.cancelled().isBefore(startOf(month));
         var lockedOut = account.overdueSince() != null && account.overdueSince().isBefore(startOf(month));
-        return (stays || left) && !lockedOut ? boughtPlan(account) : FREE;
+        if (lockedOut || !(stays || left)) {
+            return FREE;
+        }
+        return stays ? boughtPlan(account) : Objects.requireNonNullElse(account.endedPlan(), FREE);
     }
 
     private static boolean isSubscriber(Account account) {

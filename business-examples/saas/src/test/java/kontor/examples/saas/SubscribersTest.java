@@ -116,6 +116,23 @@ class SubscribersTest {
     }
 
     @Test
+    void anOnlySubscriptionEndsUnderAnyIdAndStaffHearOfOneThatDoesNot() {
+        hasStatus(subscribed().when($.Subscription.cancelled, SECOND).after(days(8)), CANCELLED);
+        subscribed()
+                .when($.Subscription.created, SECOND)
+                .after(days(1))
+                .when($.Subscription.cancelled, FIRST)
+                .after(days(8))
+                .thenCreates($.Delivery, note -> note.to().equals("billing"));
+    }
+
+    @Test
+    void aCancelledTrialCostsNothingAndAChangeToTheFreePlanCostsItsMonth() {
+        pays(signedUp().when($.Subscription.cancelled, FIRST).after(days(35)));
+        pays(subscribed().when($.Subscription.created, terms("s-3", ADA, FREE)).after(days(65)), "99.00");
+    }
+
+    @Test
     void theLastMonthIsBilledOnceOnEitherSideOfTheFirst() {
         for (var time : List.of("2026-11-10T00:00:00Z", "2026-11-24T00:00:00Z", "2026-11-28T00:00:00Z")) {
             pays(

@@ -25,6 +25,7 @@ import kontor.examples.vocabulary.Customer;
 import kontor.examples.vocabulary.User;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Usage;
+import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
 import kontor.testkit.Rehearsal;
 import kontor.testkit.Rehearsed;
@@ -40,6 +41,7 @@ class YearTest {
     private static final String DEVELOPER = "developer@example.com";
 
     @Test
+    @Seeded
     void theMoneyAtStripeEqualsTheBooksAndWhoeverHasPaidIsServed() {
         Seeds.first(1).forEach(seed -> {
             var random = new Random(seed);

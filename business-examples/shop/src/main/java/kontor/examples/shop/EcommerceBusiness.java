@@ -281,7 +281,10 @@ public final class EcommerceBusiness implements Business {
         final Rule unpaid = on($.CheckoutLink.closed, link -> {
                     var reason = switch (link.status()) {
                         case EXPIRED -> "the payment did not reach us in time";
-                        case FAILED -> "your bank could not make the payment";
+                        case FAILED ->
+                            link.intent() == null
+                                    ? "we could not take the payment"
+                                    : "your bank could not make the payment";
                         default -> "we have withdrawn our request for payment";
                     };
                     db.find($.Order, link.id()).ifPresent(order -> cancel(order, PENDING, reason));
@@ -317,18 +320,8 @@ public final class EcommerceBusiness implements Business {
             var request = Request.forOrder(order.id(), order.customer().id(), order.total())
                     .tryingSavedMethod(PRESENT)
                     .savingMethod();
-            try {
-                return Optional.of(send($.CheckoutLink.request, options.apply(request)))
-                        .filter(CheckoutLink::isOpen);
-            } catch (KontorException e) {
-                // Stripe refuses, say, an amount below 0.50; a charge with an unknown outcome keeps its order
-                if (db.find($.CheckoutLink, order.id())
-                        .map(CheckoutLink::isOpen)
-                        .orElse(true)) {
-                    cancel(order, PENDING, "we could not take the payment");
-                }
-                throw e;
-            }
+            return Optional.of(send($.CheckoutLink.request, options.apply(request)))
+                    .filter(CheckoutLink::isOpen);
         }
 
         static void askToPay(Order order, CheckoutLink link) {

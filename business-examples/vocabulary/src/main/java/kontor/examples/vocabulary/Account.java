@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * @param credits credits to spend; null means 0
  * @param healthScore the health score from 0 to 100, null if there is none yet
  * @param subscription the id of the latest subscription, null if none is known
- * @param boughtPlan the plan of that subscription, which outlasts a reward and a cancellation
+ * @param boughtPlan the plan of that subscription, which outlasts a reward
  * @param subscribed since when it has had a subscription without a break
  * @param confirmed when the latest subscription was reported
  * @param cancelled when the last subscription that has ended was cancelled
  * @param overdueSince since when it has had an overdue {@link Debt}, null if it has none
  * @param rebates what it has spent on its invoices, null if nothing
  * @param rebatedMonth the month of the last of those
+ * @param endedPlan the plan of the last subscription that has ended
+ * @param resubscribed whether it has had more than one subscription
  */
 @Noun
 public record Account(
@@ -58,7 +60,9 @@ public record Account(
         @Nullable Instant cancelled,
         @Nullable Instant overdueSince,
         @Nullable List<Rebate> rebates,
-        @Nullable String rebatedMonth) {
+        @Nullable String rebatedMonth,
+        @Nullable Plan endedPlan,
+        @Nullable Boolean resubscribed) {
     /** Creates an account without a known subscription or a debt. */
     public Account(
             String id,
@@ -93,6 +97,8 @@ public record Account(
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
     }
 
@@ -120,9 +126,10 @@ public record Account(
     @Verb(value = "changeCard", action = true)
     public record ChangeCard(@Subject String account) {}
 
-    /** Matches an account that a cancellation ends: it has neither another subscription, nor has it taken this one again since. */
+    /** Matches an account that a cancellation ends: it names the latest or the only subscription, which was not taken again since. */
     public static Where<Account> endsWith(Subscription.Terms terms, Instant cancelled) {
-        var unchanged = $.Account.subscription.is(terms.id()).and($.Account.confirmed.atMost(cancelled));
+        var meant = $.Account.subscription.is(terms.id()).or($.Account.resubscribed.is(false));
+        var unchanged = meant.and($.Account.confirmed.atMost(cancelled));
         return Do.where($.Account.status.not(Status.CANCELLED), unchanged.or($.Account.subscription.missing()));
     }
 
