@@ -183,8 +183,11 @@ public final class Ingress implements AutoCloseable {
 
     /** Serves the payment page of a development node. */
     @ApiStatus.Internal
-    public void serveSandbox(SandboxRoute.Pages pages) {
-        sandbox.serve(pages);
+    public void serveSandbox(SandboxPages pages) {
+        sandbox.serve((method, session, form) -> {
+            var page = pages.answer(method, session, form);
+            return SandboxRoute.reply(page.status(), page.type(), page.body());
+        });
     }
 
     /** Shows the problems of the last edit in the console; an empty list clears them. */

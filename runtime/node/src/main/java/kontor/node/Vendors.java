@@ -15,7 +15,7 @@ import kontor.connectors.shippo.ShippoSettings;
 import kontor.connectors.stripe.StripeConnector;
 import kontor.connectors.stripe.StripeSettings;
 import kontor.ingress.Ingress;
-import kontor.ingress.routes.entities.SandboxRoute;
+import kontor.ingress.SandboxPages;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Connector;
 import kontor.kernel.port.Gateway;
@@ -35,7 +35,7 @@ final class Vendors implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Vendors.class);
     private static final String SUPPLIER = "https://supplier.example/";
     private static final String IN_SANDBOX = "sandbox:/";
-    private static final String FOLDER = "stripe.sandbox-folder";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final List<Connector> connectors;
@@ -65,7 +65,7 @@ final class Vendors implements AutoCloseable {
                     null,
                     false);
         }
-        var sandbox = Sandbox.start(Clock.systemUTC(), folder(config), () -> links.address() + SandboxRoute.PATH);
+        var sandbox = Sandbox.start(Clock.systemUTC(), folder(config), () -> links.address() + SandboxPages.PATH);
         try {
             return new Vendors(connectors(settings, sandbox, links), sandbox, settings.stripe() == null);
         } catch (RuntimeException e) {
@@ -75,9 +75,9 @@ final class Vendors implements AutoCloseable {
     }
 
     private static Path folder(NodeConfig config) {
-        return config.source().textOrNull(FOLDER) == null
+        return config.source().textOrNull("stripe.sandbox-folder") == null
                 ? config.data().resolve("sandbox")
-                : config.source().path(FOLDER);
+                : config.source().path("stripe.sandbox-folder");
     }
 
     private static List<Connector> connectors(ConnectorSettings settings, Sandbox sandbox, NodeLinks links) {
@@ -135,7 +135,7 @@ final class Vendors implements AutoCloseable {
         if (playsStripe && sandbox instanceof Sandbox playing) {
             ingress.serveSandbox((method, session, form) -> {
                 var page = playing.page(method, session, form);
-                return SandboxRoute.reply(page.status(), page.type(), page.body());
+                return new SandboxPages.Page(page.status(), page.type(), page.body());
             });
             webhooks = new SandboxWebhooks(playing, gateway, model);
         }

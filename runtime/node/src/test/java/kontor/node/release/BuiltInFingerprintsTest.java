@@ -27,17 +27,17 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge fb633beb7d71a2964107e561aeaa7fea
+                            BuiltIn.Billing.charge a75ab3d7221837ae93c179f1a3667532
                             BuiltIn.Billing.credit 99614880a32c4a2614e0dd9a811f862c
                             BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
                             BuiltIn.Billing.payment f47942fe8d384ee2a29f67b7c8ecba1c
                             BuiltIn.Billing.pendingPayment f75adc0138d4a7a4a862da7afec66af5
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
-                            BuiltIn.Billing.refund 3e32b5f88edaf97bce0a635e22498583
-                            BuiltIn.Checkout.advance aecc0135f18502af74ddd483d2964d9a
+                            BuiltIn.Billing.refund ca6ed6927b5ab255796d3e15fd8ce802
+                            BuiltIn.Checkout.advance 043eafd0eeab6e2aefa6228fda9237a8
                             BuiltIn.Checkout.cancel 2f88ef64735212ec24a41dc63c3fbfb7
-                            BuiltIn.Checkout.request 98dd118943cc5b88b0534979f19280ad
+                            BuiltIn.Checkout.request 771c51ecf9738b2542909a2f927cdf6b
                             BuiltIn.Checkout.webhook 884d58d7541e2a1ab9d83cd457229468
                             BuiltIn.Deliveries.deliver a1d8a01b9fbeffdc072c6821a308fe3c
                             BuiltIn.Deliveries.release 3f6990f4f7f45ee33d75f1742f7694d8
