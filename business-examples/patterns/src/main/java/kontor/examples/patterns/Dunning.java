@@ -147,7 +147,7 @@ public final class Dunning implements Business {
                     Mail.to(addressOf(link.account()), template)
                             .with("invoice", link.page().description())
                             .with("amount", link.amount() + " " + Objects.toString(link.currency(), "EUR"))
-                            .with("url", link.url()));
+                            .with("url", Objects.requireNonNull(link.url())));
         }
     }
 

@@ -182,7 +182,7 @@ public final class AcmeAnalytics implements Business {
                 send(
                         $.Email.send,
                         Mail.to(account.address(), "payment-method")
-                                .with("url", link.url())
+                                .with("url", Objects.requireNonNull(link.url()))
                                 .with("expires", link.expires()));
             }
         });

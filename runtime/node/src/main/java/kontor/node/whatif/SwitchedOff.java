@@ -178,7 +178,7 @@ final class SwitchedOff implements Outside {
                         defaults.stripeAccount()
                                 .completeLike(
                                         call.request().path("known").asText(),
-                                        Json.as(session, StripeCheckout.Session.class));
+                                        Objects.requireNonNull(Json.as(session, StripeCheckout.Session.class)));
                     }
                 }
             }

@@ -92,7 +92,7 @@ public final class CheckoutRoutes {
             // An open link may have been paid, so its page must not ask for money.
             return link.isOpen() ? PublicPage.tryAgain(503) : page.status(link);
         }
-        var after = Json.as(value, Advanced.class);
+        var after = Objects.requireNonNull(Json.as(value, Advanced.class));
         if (!token.group().equals(after.link().token())) {
             // Its invoice has passed to another customer.
             return PublicPage.invalid();
