@@ -6,17 +6,11 @@ import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.KeyCode;
 import kontor.sdk.Business;
 import kontor.sdk.MailAddress;
-import kontor.sdk.Policy;
 import kontor.sdk.Rule;
 import kontor.sdk.builtin.Email.Mail;
 
 /** Hands an API key to the owner of an account, once. The mail has only a code, because every mail is stored. */
 public final class KeyHandover implements Business {
-    final Policy owners = Policy.forAnyone()
-            .sends($.KeyCode.request)
-            .aboutAnyId()
-            .sends($.KeyCode.redeem)
-            .aboutAnyId();
 
     // The caller does not learn whether the account exists.
     final Rule request = on($.KeyCode.request, wanted -> {
