@@ -159,7 +159,7 @@ class RoleLeaksTest {
         needs("operate:business:Kontor", acme.post("/runs/" + builtIn + "/retry", ""));
 
         var other = office.as("read:business:Kontor", "operate:business:Kontor");
-        assertThat(other.get("/schedules").each("rule")).isEmpty();
+        assertThat(other.get("/schedules").each("rule")).containsExactly("BuiltIn.Reconciliation.checkouts");
         assertThat(other.get("/runs/states").json().at("/items/1").toString()).contains("\"sleeping\",\"count\":0");
         needs("read:business:Acme", other.get("/schedules/" + Office.SCHEDULE));
         needs("operate:business:Acme", other.post("/schedules/" + Office.SCHEDULE + "/pause", ""));
