@@ -78,7 +78,12 @@ class YearTest {
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(
                         kept.stream().map(TestCharge::intent).toList());
-        assertThat(calls(world, "stripe", "transfer")).hasSameSizeAs(kept);
+        // A crash may repeat a call under its key.
+        assertThat(world.calls().stream()
+                        .filter(call -> call.operation().equals("transfer"))
+                        .map(call -> call.key())
+                        .distinct())
+                .hasSameSizeAs(kept);
         for (var charge : world.charges()) {
             var id = Objects.requireNonNull(charge.purpose());
             assertThat(world.entity($.Payment, id).amount()).isEqualByComparingTo(charge.amount());

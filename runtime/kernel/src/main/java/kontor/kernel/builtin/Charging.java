@@ -270,7 +270,10 @@ final class Charging {
                     + " is not known yet: an earlier run has charged and got no answer; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it charges once");
         }
-        // The update below is the step that runs without a currency have recorded.
+        if (Run.current().mayFind()) {
+            return claim(wanted);
+        }
+        // The writes below are the steps that runs of earlier releases have recorded.
         if (!Objects.equals(known.get().currency(), wanted.currency())) {
             return db.upsert($.Payment, wanted);
         }
@@ -282,6 +285,34 @@ final class Charging {
                 $.Payment.status.to(Status.DUE),
                 $.Payment.intent.clear(),
                 $.Payment.error.clear());
+    }
+
+    // Another run may have overtaken this one while it paused before a retry. The read tells this run's replays from
+    // earlier ones.
+    private static Payment claim(Payment wanted) {
+        var id = wanted.id();
+        var isFree = $.Payment.status
+                .is(Status.DECLINED)
+                .or($.Payment.status
+                        .is(Status.DUE)
+                        .and($.Payment.intent.missing())
+                        .and($.Payment.error.exists()));
+        return db.find($.Payment, id)
+                .flatMap(_ -> db.tryUpdate(
+                        $.Payment,
+                        id,
+                        where(isFree, $.Payment.link.missing()),
+                        $.Payment.account.to(wanted.account()),
+                        $.Payment.amount.to(wanted.amount()),
+                        wanted.currency() == null
+                                ? $.Payment.currency.clear()
+                                : $.Payment.currency.to(wanted.currency()),
+                        $.Payment.status.to(Status.DUE),
+                        $.Payment.intent.clear(),
+                        $.Payment.error.clear()))
+                .or(() -> db.find($.Payment, id).filter(payment -> payment.link() != null))
+                .orElseThrow(() ->
+                        refuse("another run has charged the payment " + id + " meanwhile; read it for the outcome"));
     }
 
     private static Payment take(Payment payment, String description) {
@@ -373,7 +404,11 @@ final class Charging {
                 ? db.update($.Payment, before.id(), status, intent, error)
                 : db.update($.Payment, before.id(), status, intent, error, code);
         if (noted.link() != null) {
-            return report(outcome);
+            // The link may have read a decline from the row already, and must not take it for that of a later charge.
+            return settled(outcome)
+                    ? report(outcome)
+                    : send($.CheckoutLink.advance, Advance.of(noted.id(), Reason.LOOK))
+                            .payment();
         }
         if (noted.status() == Status.SUCCEEDED
                 && noted.intent() != null

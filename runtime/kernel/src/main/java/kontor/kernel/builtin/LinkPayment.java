@@ -47,6 +47,8 @@ final class LinkPayment {
     void charged(Payment outcome, boolean reportsDecline) {
         var isOld = outcome.status() == Payment.Status.DECLINED && link.booked.contains(outcome.intent());
         if (link.isCharging() && !isOld) {
+            // A charge that began before the link may have lowered the amount for a credit note.
+            link.payment = waiting(outcome);
             set(outcome, reportsDecline);
         } else if (Charging.settled(outcome)) {
             found(outcome);

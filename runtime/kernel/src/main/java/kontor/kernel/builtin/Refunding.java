@@ -101,6 +101,10 @@ final class Refunding {
                     + " is not known yet: an earlier run has asked for it and got no answer; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it gives back once");
         }
+        if (Run.current().mayFind()) {
+            return claim(wanted);
+        }
+        // The writes below are the steps that runs of earlier releases have recorded.
         if (!Objects.equals(known.get().currency(), wanted.currency())) {
             return db.upsert($.Refund, wanted);
         }
@@ -111,6 +115,28 @@ final class Refunding {
                 $.Refund.status.to(Status.DUE),
                 $.Refund.reference.clear(),
                 $.Refund.error.clear());
+    }
+
+    // See Charging.claim.
+    private static Refund claim(Refund wanted) {
+        var isFree = $.Refund.status
+                .is(Status.REFUSED)
+                .or($.Refund.status
+                        .is(Status.DUE)
+                        .and($.Refund.reference.missing())
+                        .and($.Refund.error.exists()));
+        return db.find($.Refund, wanted.id())
+                .flatMap(known -> db.tryUpdate(
+                        $.Refund,
+                        known.id(),
+                        where(isFree),
+                        $.Refund.amount.to(wanted.amount()),
+                        wanted.currency() == null ? $.Refund.currency.clear() : $.Refund.currency.to(wanted.currency()),
+                        $.Refund.status.to(Status.DUE),
+                        $.Refund.reference.clear(),
+                        $.Refund.error.clear()))
+                .orElseThrow(() -> refuse(
+                        "another run has made the refund " + wanted.id() + " meanwhile; read it for the outcome"));
     }
 
     private static @Nullable String refusal(Refund refund, @Nullable Payment payment, @Nullable Invoice credit) {

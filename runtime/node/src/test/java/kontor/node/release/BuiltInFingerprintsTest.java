@@ -27,15 +27,15 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge a75ab3d7221837ae93c179f1a3667532
+                            BuiltIn.Billing.charge 5c88c92f0c8f4b5f23f1976c2f01858d
                             BuiltIn.Billing.credit 99614880a32c4a2614e0dd9a811f862c
                             BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
-                            BuiltIn.Billing.payment f47942fe8d384ee2a29f67b7c8ecba1c
-                            BuiltIn.Billing.pendingPayment f75adc0138d4a7a4a862da7afec66af5
+                            BuiltIn.Billing.payment 48bd40c91023786cd7e920b75a23f788
+                            BuiltIn.Billing.pendingPayment f72f96aafd0cf04f57dac8fc8e758648
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
-                            BuiltIn.Billing.refund ca6ed6927b5ab255796d3e15fd8ce802
-                            BuiltIn.Checkout.advance 043eafd0eeab6e2aefa6228fda9237a8
+                            BuiltIn.Billing.refund 0f4a71698bfd352551aabd682563184f
+                            BuiltIn.Checkout.advance bf77e1be547775b3f09ff55405cd7567
                             BuiltIn.Checkout.cancel 2f88ef64735212ec24a41dc63c3fbfb7
                             BuiltIn.Checkout.request 771c51ecf9738b2542909a2f927cdf6b
                             BuiltIn.Checkout.webhook 884d58d7541e2a1ab9d83cd457229468
