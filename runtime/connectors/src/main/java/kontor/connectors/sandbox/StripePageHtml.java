@@ -1,5 +1,7 @@
 package kontor.connectors.sandbox;
 
+import static kontor.kernel.text.Html.escape;
+
 import org.jspecify.annotations.Nullable;
 
 /** The views of the sandbox's payment page. They have no scripts, and no field into which anybody could type a real card. */
@@ -121,12 +123,5 @@ final class StripePageHtml {
                 </body>
                 </html>
                 """.formatted(escape(title), STYLE, body));
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 }

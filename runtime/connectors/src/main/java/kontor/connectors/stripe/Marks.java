@@ -44,8 +44,8 @@ final class Marks {
     /** Returns the metadata of a charge for a link, which has the id of its payment. */
     Map<String, String> metadataWithLink() {
         var metadata = metadata();
-        if (attempt.purpose() instanceof String purpose && purpose.startsWith(PAYMENT)) {
-            metadata.put(StripeCheckout.LINK, purpose.substring(PAYMENT.length()));
+        if (payment(metadata) instanceof String id) {
+            metadata.put(StripeCheckout.LINK, id);
         }
         return metadata;
     }

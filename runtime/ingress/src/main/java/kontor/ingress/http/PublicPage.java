@@ -1,5 +1,7 @@
 package kontor.ingress.http;
 
+import static kontor.kernel.text.Html.escape;
+
 import io.helidon.http.HeaderNames;
 import java.util.Objects;
 import org.jetbrains.annotations.ApiStatus;
@@ -67,13 +69,6 @@ public final class PublicPage {
     /** Returns a link that looks like a button. A form could not lead on to another site. */
     public static String button(String url, String label) {
         return "<div class=\"answers\"><a href=\"%s\">%s</a></div>".formatted(escape(url), escape(label));
-    }
-
-    public static String escape(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
     }
 
     /** Returns a page; the heading is text, and the content is HTML. */

@@ -405,10 +405,7 @@ final class Charging {
                 : db.update($.Payment, before.id(), status, intent, error, code);
         if (noted.link() != null) {
             // The link may have read a decline from the row already, and must not take it for that of a later charge.
-            return settled(outcome)
-                    ? report(outcome)
-                    : send($.CheckoutLink.advance, Advance.of(noted.id(), Reason.LOOK))
-                            .payment();
+            return settled(outcome) ? report(outcome) : PaymentProgress.current(noted);
         }
         if (noted.status() == Status.SUCCEEDED
                 && noted.intent() != null

@@ -123,7 +123,7 @@ final class LinkState {
 
     /** Whether no money has arrived, and none is on its way. */
     boolean isIdle() {
-        return !awaitsBank && !isCharging() && (payment == null || !Charging.settled(payment));
+        return !awaitsBank && (payment == null || !PaymentProgress.mayBeTaken(payment));
     }
 
     boolean waitsForCustomer() {

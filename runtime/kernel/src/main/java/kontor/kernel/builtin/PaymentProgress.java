@@ -8,6 +8,7 @@ import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink.Advance;
 import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.Refund;
 
 /** Tells a rule that does not collect a payment how far it has come. */
 final class PaymentProgress {
@@ -35,7 +36,13 @@ final class PaymentProgress {
         return seen;
     }
 
-    /** Whether it has succeeded, is pending at the provider, or is in flight. */
+    /** Whether a refund has succeeded, is pending at the provider, or is in flight. */
+    static boolean mayBeGiven(Refund refund) {
+        return refund.status() == Refund.Status.SUCCEEDED
+                || (refund.status() == Refund.Status.DUE && (refund.reference() != null || refund.error() == null));
+    }
+
+    /** Whether a payment has succeeded, is pending at the provider, or is in flight. */
     static boolean mayBeTaken(Payment payment) {
         return payment.status() == Payment.Status.SUCCEEDED
                 || (payment.status() == Payment.Status.DUE && (payment.intent() != null || payment.error() == null));

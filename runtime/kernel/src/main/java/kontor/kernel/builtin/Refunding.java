@@ -187,7 +187,7 @@ final class Refunding {
     private static BigDecimal givenBack(Refund besides) {
         return db.list($.Refund, where($.Refund.order.is(besides.order()))).stream()
                 .filter(refund -> !refund.id().equals(besides.id()))
-                .filter(refund -> settled(refund) || refund.status() == Status.DUE && refund.error() == null)
+                .filter(PaymentProgress::mayBeGiven)
                 .map(Refund::amount)
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }

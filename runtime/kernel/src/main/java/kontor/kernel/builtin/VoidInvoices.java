@@ -103,9 +103,7 @@ final class VoidInvoices {
     // A rule cannot wait for Refund.process, so a refund counts while it is under way.
     private static BigDecimal repaid(String id) {
         return db.list($.Refund, where($.Refund.order.is(id))).stream()
-                .filter(refund -> refund.status() == Refund.Status.SUCCEEDED
-                        || (refund.status() == Refund.Status.DUE
-                                && (refund.reference() != null || refund.error() == null)))
+                .filter(PaymentProgress::mayBeGiven)
                 .map(Refund::amount)
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }

@@ -27,15 +27,15 @@ class BuiltInFingerprintsTest {
                 .filteredOn(rule -> rule.name().startsWith("BuiltIn."))
                 .map(rule -> rule.name() + " " + rule.fingerprint())
                 .containsExactlyInAnyOrderElementsOf("""
-                            BuiltIn.Billing.charge 5c88c92f0c8f4b5f23f1976c2f01858d
+                            BuiltIn.Billing.charge 39e69bdb1c34940b930e5f3f730afd2d
                             BuiltIn.Billing.credit 99614880a32c4a2614e0dd9a811f862c
                             BuiltIn.Billing.invoice 06530fbdc46955d2ffe9581c4b323a12
                             BuiltIn.Billing.issue 2d385462722d7d147691e8bf0c821c76
-                            BuiltIn.Billing.payment 48bd40c91023786cd7e920b75a23f788
-                            BuiltIn.Billing.pendingPayment f72f96aafd0cf04f57dac8fc8e758648
+                            BuiltIn.Billing.payment a6bb394d3997fca7b9994f39a34e987f
+                            BuiltIn.Billing.pendingPayment 3fa56a07f69975d9fdb68d088c357935
                             BuiltIn.Billing.pendingRefund 0a9c89ee17f38b84ce1356332b334bf9
-                            BuiltIn.Billing.refund 0f4a71698bfd352551aabd682563184f
-                            BuiltIn.Checkout.advance bf77e1be547775b3f09ff55405cd7567
+                            BuiltIn.Billing.refund 0ccea2d5b8cc6ec5736f9f0c0e030604
+                            BuiltIn.Checkout.advance c37718f3012f391bf09fcedc622449ae
                             BuiltIn.Checkout.cancel 2f88ef64735212ec24a41dc63c3fbfb7
                             BuiltIn.Checkout.request 771c51ecf9738b2542909a2f927cdf6b
                             BuiltIn.Checkout.webhook 884d58d7541e2a1ab9d83cd457229468

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import kontor.kernel.text.Html;
 
 /** Writes a sheet as one page that needs no script and no other file. */
 public final class HtmlPage {
@@ -48,19 +49,12 @@ public final class HtmlPage {
         return page.html.append("</html>\n").toString();
     }
 
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
-    }
-
     private HtmlPage element(String name, String text) {
         return element(name, "", text);
     }
 
     private HtmlPage element(String name, String attributes, String text) {
-        html.append("<%s%s>%s</%s>\n".formatted(name, attributes, escaped(text), name));
+        html.append("<%s%s>%s</%s>\n".formatted(name, attributes, Html.escape(text), name));
         return this;
     }
 
@@ -97,7 +91,7 @@ public final class HtmlPage {
                 "<svg viewBox=\"-90 -10 %d %d\" role=\"img\" aria-label=\"%s\">\n",
                 WIDTH + 130,
                 HEIGHT + 40,
-                escaped(plot.title())));
+                Html.escape(plot.title())));
         element("text", " x=\"-8\" y=\"4\" text-anchor=\"end\"", Sheet.amount(high));
         element(
                 "text",

@@ -1,7 +1,7 @@
 package kontor.ingress.routes.entities;
 
 import static kontor.ingress.http.PublicPage.button;
-import static kontor.ingress.http.PublicPage.escape;
+import static kontor.kernel.text.Html.escape;
 
 import io.helidon.http.HeaderNames;
 import java.math.RoundingMode;

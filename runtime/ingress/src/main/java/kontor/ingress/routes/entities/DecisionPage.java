@@ -1,7 +1,7 @@
 package kontor.ingress.routes.entities;
 
-import static kontor.ingress.http.PublicPage.escape;
 import static kontor.ingress.http.PublicPage.page;
+import static kontor.kernel.text.Html.escape;
 
 import java.math.BigDecimal;
 import java.time.ZoneOffset;

@@ -1,5 +1,7 @@
 package kontor.ingress.routes.entities;
 
+import static kontor.kernel.text.Html.escape;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -81,6 +83,6 @@ public final class UnsubscribeRoutes {
     }
 
     private static String mails(Unsubscribed event) {
-        return "the mails of the list <strong>" + PublicPage.escape(event.list()) + "</strong>";
+        return "the mails of the list <strong>" + escape(event.list()) + "</strong>";
     }
 }
