@@ -11,6 +11,7 @@ import kontor.kernel.port.Connector;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.RunMemory;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -37,6 +38,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param takeover holds runs back while the shards of a dead node start
  * @param guard calls the functions of rules for the shards
  * @param pause the pause of the node
+ * @param memory the heap that the shards use for runs
  */
 record NodeContext(
         ActorSystem<?> system,
@@ -58,7 +60,8 @@ record NodeContext(
         Peers peers,
         Takeover takeover,
         Guard guard,
-        NodePause pause) {
+        NodePause pause,
+        RunMemory memory) {
     Model model() {
         return models.get();
     }

@@ -38,6 +38,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             Map.entry(Routed.Ping.class, "ping"),
             Map.entry(Routed.Take.class, "take"),
             Map.entry(Routed.Queues.class, "queues"),
+            Map.entry(Routed.Room.class, "room"),
             Map.entry(Routed.PlaceOf.class, "place-of"),
             Map.entry(FlowFigures.class, "flow-figures"),
             Map.entry(FlowFigures.Place.class, "place"),

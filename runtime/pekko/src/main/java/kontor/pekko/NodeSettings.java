@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param idle how long an entity without messages stays in memory
  * @param patience the timeout for an entity's answer
  * @param clustered whether other nodes have some of the shards
+ * @param maxWaiting the number of waiting runs of one rule and subject at which that subject is refused
  */
 public record NodeSettings(
         int shards,
@@ -22,8 +23,22 @@ public record NodeSettings(
         Duration horizon,
         Duration idle,
         Duration patience,
-        boolean clustered) {
+        boolean clustered,
+        int maxWaiting) {
     /** The defaults, which suit most nodes. */
     public static final NodeSettings DEFAULT = new NodeSettings(
-            128, 5_000, 100, 4, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(30), false);
+            128, 5_000, 100, 4, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(30), false, 100_000);
+
+    /** Settings under which {@code maxRuns} also limits the waiting runs of a subject. */
+    public NodeSettings(
+            int shards,
+            int maxRuns,
+            int pageSize,
+            int pagesInFlight,
+            Duration horizon,
+            Duration idle,
+            Duration patience,
+            boolean clustered) {
+        this(shards, maxRuns, pageSize, pagesInFlight, horizon, idle, patience, clustered, maxRuns);
+    }
 }

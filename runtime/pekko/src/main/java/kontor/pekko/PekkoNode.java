@@ -21,6 +21,7 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
+import kontor.kernel.shard.RunMemory;
 import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -263,7 +264,8 @@ public final class PekkoNode implements AutoCloseable {
                         status::executing,
                         TAKEOVER),
                 new Guard(PlatformWorkers.SHARED),
-                pause));
+                pause,
+                RunMemory.ofHeap(Runtime.getRuntime().maxMemory())));
         return context.join();
     }
 

@@ -96,6 +96,10 @@ public sealed interface Routed {
     /** Asks for the shard's flow control metrics. */
     record Queues(int shard, ActorRef<Object> replyTo) implements ForFront {}
 
+    /** Asks which of these messages, given without their data, the shard would refuse. */
+    @ApiStatus.Internal
+    record Room(int shard, List<Message> messages, ActorRef<Object> replyTo) implements ForFront {}
+
     /** Asks at which gate a run waits. */
     record PlaceOf(int shard, String run, ActorRef<Object> replyTo) implements ForFront {}
 

@@ -104,7 +104,9 @@ final class ShardActor {
                 snapshot,
                 () -> ThreadLocalRandom.current().nextDouble(),
                 node.stamps(),
-                node.guard());
+                node.guard(),
+                node.memory(),
+                settings.maxWaiting());
         if (node.isPaused()) {
             machine.pause();
         }
@@ -171,6 +173,10 @@ final class ShardActor {
             case Routed.Take take -> take.replyTo().tell(buckets.take(take.key(), take.rate(), System.nanoTime()));
             case Routed.Queues queues -> queues.replyTo().tell(driver.machine().flowFigures());
             case Routed.PlaceOf place -> place.replyTo().tell(driver.machine().placeOf(place.run()));
+            case Routed.Room room ->
+                room.replyTo()
+                        .tell(new Effect.Submitted(
+                                room.replyTo(), driver.machine().refusals(room.messages())));
             case Routed.Ping ping -> answer(ping);
             case Routed.Stop _ -> stopAfterOperations();
             case Ended _ -> {

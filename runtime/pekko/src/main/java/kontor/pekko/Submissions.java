@@ -23,8 +23,6 @@ import kontor.kernel.port.Gateway.Admitted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Effect.Result;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +46,7 @@ final class Submissions {
     private final NodeContext node;
     private final ShardClient shards;
     private final Duplicates duplicates;
+    private final BatchRoom room;
 
     /** The submissions in flight, by message identity. */
     private final Map<String, CompletableFuture<Void>> inFlight = new ConcurrentHashMap<>();
@@ -80,6 +79,7 @@ final class Submissions {
         this.node = node;
         this.shards = shards;
         this.duplicates = new Duplicates(node);
+        this.room = new BatchRoom(node, shards);
         if (node.settings().clustered()) {
             // We do not know which node each attempt went to, so all are retried. That is safe: the ids are the same.
             membership.onRemoved(() -> List.copyOf(retryTriggers).forEach(RetryTrigger::fire));
@@ -155,6 +155,13 @@ final class Submissions {
                         .add(messages.get(i));
             }
         }
+        return messages.size() == 1
+                ? submitParts(messages, byShard, wait)
+                : room.require(byShard).thenCompose(_ -> submitParts(messages, byShard, wait));
+    }
+
+    private CompletionStage<List<Admitted>> submitParts(
+            List<Message> messages, Map<Integer, List<Message>> byShard, Duration wait) {
         var chunks = new ArrayList<Chunk>();
         byShard.forEach(
                 (shard, some) -> FrameBatches.ofMessages(some).forEach(chunk -> chunks.add(new Chunk(shard, chunk))));
@@ -184,10 +191,7 @@ final class Submissions {
             case Result.Duplicate(var message) -> duplicates.originalReply(message, wait);
             // The hashes differ. Only a comparison with the original shows whether the contents do.
             case Result.Conflict(var message) -> duplicates.originalReply(message, wait);
-            case Result.Full(var message) ->
-                CompletableFuture.failedStage(new KontorException(
-                        Code.NODE_UNAVAILABLE,
-                        "too much is under way for messages like " + message.type() + "; try again in a moment"));
+            case Result.Full full -> CompletableFuture.failedStage(BatchRoom.refusal(full));
         };
     }
 

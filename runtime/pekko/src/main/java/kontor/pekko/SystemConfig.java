@@ -27,8 +27,8 @@ final class SystemConfig {
         own.put("pekko.remote.artery.canonical.port", cluster.port());
         own.put("pekko.remote.artery.bind.hostname", cluster.bind());
         own.put("pekko.cluster.app-version", cluster.version());
-        var roles = new ArrayList<>(
-                List.of(MessageMatcher.ROLE, Bundles.ROLE, PekkoRunHost.TRANSACTIONS_ROLE, CommitSurvey.ROLE));
+        var roles = new ArrayList<>(List.of(
+                MessageMatcher.ROLE, Bundles.ROLE, PekkoRunHost.TRANSACTIONS_ROLE, CommitSurvey.ROLE, BatchRoom.ROLE));
         roles.addAll(Announcement.roles(announced));
         own.put("pekko.cluster.roles", roles);
         own.put(SameCluster.SHARDS, settings.shards());

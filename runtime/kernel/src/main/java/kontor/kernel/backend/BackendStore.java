@@ -79,7 +79,7 @@ public abstract class BackendStore implements Store {
 
     @Override
     public CompletionStage<ShardSnapshot> shard(int shard, Instant horizon) {
-        return backend().shardRows().read(shard, horizon).thenApply(rows -> Recovery.of(shard, horizon, rows));
+        return Recovery.read(backend().shardRows(), shard, horizon);
     }
 
     @Override

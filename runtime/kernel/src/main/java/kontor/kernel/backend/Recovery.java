@@ -4,21 +4,27 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingInt;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.port.WriteSizes;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
@@ -26,10 +32,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles a shard from its rows: which of them it needs in memory, and in which order. */
 public final class Recovery {
+    /** A shard starts with the oldest of its runs, up to this size, and reads the others when their turn comes. */
+    private static final int FIRST_BYTES = 32 << 10;
+
     private final StoredShard stored;
     private final Instant horizon;
 
     private long sequence;
+    private long bytesRead;
+    private final Deque<ListedRun> listed = new ArrayDeque<>();
     private final Map<Integer, Long> posted = new HashMap<>();
     private final Map<Integer, Long> taken = new HashMap<>();
     private final List<Outgoing> outbox = new ArrayList<>();
@@ -74,11 +85,36 @@ public final class Recovery {
                 .toList();
     }
 
-    static ShardSnapshot of(int shard, Instant horizon, StoredShard stored) {
-        var recovery = new Recovery(stored, horizon);
-        stored.slots().forEach(recovery::add);
-        stored.runs().stream().filter(one -> needs(one.run(), horizon)).forEach(recovery::add);
-        return recovery.snapshot(shard);
+    static CompletionStage<ShardSnapshot> read(ShardRows rows, int shard, Instant horizon) {
+        return rows.read(shard, horizon).thenCompose(stored -> {
+            var recovery = new Recovery(stored, horizon);
+            stored.slots().forEach(recovery::add);
+            stored.runs().forEach(recovery::add);
+            stored.listed().forEach(recovery::add);
+            return Parallel.repeat(() -> recovery.readNext(rows)).thenApply(_ -> recovery.snapshot(shard));
+        });
+    }
+
+    private CompletionStage<Boolean> readNext(ShardRows rows) {
+        if (listed.isEmpty() || bytesRead >= FIRST_BYTES) {
+            return CompletableFuture.completedStage(false);
+        }
+        return rows.run(listed.remove().id(), Integer.MAX_VALUE).thenApply(found -> {
+            found.ifPresent(one -> {
+                add(one);
+                bytesRead += WriteSizes.message(one.message())
+                        + one.steps().stream().mapToLong(WriteSizes::step).sum();
+            });
+            return true;
+        });
+    }
+
+    private void add(ListedRun run) {
+        if (run.state() == RunState.SLEEPING && !run.isCancelling() && run.wakeAt() != null) {
+            sleepers.add(new Due(run.wakeAt(), run.id(), null));
+        } else {
+            listed.add(run);
+        }
     }
 
     private void add(Slot slot) {
@@ -124,6 +160,9 @@ public final class Recovery {
     // recovery.
     private void add(ActiveRun one) {
         var run = one.run();
+        if (!needs(run, horizon)) {
+            return;
+        }
         if (run.state() == RunState.SLEEPING && run.operations().isEmpty()) {
             sleepers.add(Objects.requireNonNull(timer(run)));
         } else {
@@ -152,6 +191,7 @@ public final class Recovery {
                 waits,
                 pages,
                 flow,
-                sleepers);
+                sleepers,
+                List.copyOf(listed));
     }
 }

@@ -13,6 +13,7 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.where.WaitAddress;
 
@@ -27,6 +28,7 @@ public interface ShardRows {
      * @param pending its messages that wait for their runs, oldest first
      * @param pages the messages whose runs are rows of an {@code each}, oldest first, with their {@link PageCounts}
      * @param ticked the states of its schedules' last runs, by id
+     * @param listed a shortcut that a long backlog needs: runs that follow {@code runs}, without their messages and steps
      */
     record StoredShard(
             List<Slot> slots,
@@ -34,7 +36,19 @@ public interface ShardRows {
             List<Due> sleepers,
             List<Message> pending,
             List<OpenPage> pages,
-            Map<String, RunState> ticked) {}
+            Map<String, RunState> ticked,
+            List<ListedRun> listed) {
+        /** The rows of a backend that reads whole runs. */
+        public StoredShard(
+                List<Slot> slots,
+                List<ActiveRun> runs,
+                List<Due> sleepers,
+                List<Message> pending,
+                List<OpenPage> pages,
+                Map<String, RunState> ticked) {
+            this(slots, runs, sleepers, pending, pages, ticked, List.of());
+        }
+    }
 
     /** Reads a shard, as it is between two writes. */
     CompletionStage<StoredShard> read(int shard, Instant horizon);

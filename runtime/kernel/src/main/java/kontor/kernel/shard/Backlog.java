@@ -10,21 +10,20 @@ import kontor.kernel.port.Store.Due;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs and delayed messages of a shard that are due and have not begun, oldest first. A few begin at once; a flood begins as
- * fast as earlier ones finish, so that memory stays bounded and new messages are served in the meantime.
+ * Runs and delayed messages of a shard that are due and have not been read or sent, oldest first. A run has its place only while it is
+ * read. After that its rule and subject are known, and the {@link RunQueue} paces it without holding up the others.
  */
 final class Backlog {
     /** A backlog of up to this many windows is not a flood. */
-    private static final int BURST_WINDOWS = 4;
+    static final int BURST_WINDOWS = 4;
 
-    /** A flood pauses while the shard has this many windows of work, such as the runs that the woken ones have caused. */
+    /** A flood pauses while the shard has this many windows of envelopes under way. */
     private static final int BUSY_WINDOWS = 8;
 
     /**
-     * After this many nudges without a start, another window starts: the executing runs may be waiting for one in the
-     * backlog.
+     * After this many nudges without a start, another window starts: the earlier ones may be waiting for it.
      */
-    private static final int STALLED_NUDGES = 3;
+    static final int STALLED_NUDGES = 3;
 
     private final int window;
     private final Deque<Due> waiting = new ArrayDeque<>();
@@ -55,7 +54,7 @@ final class Backlog {
     /**
      * Removes and returns the next item that may begin; null if none may.
      *
-     * @param load the shard's executing runs and envelopes under way
+     * @param load the shard's envelopes under way
      */
     @Nullable
     Due next(IntSupplier load) {
@@ -72,12 +71,18 @@ final class Backlog {
     }
 
     private boolean hasRoom(IntSupplier load) {
-        return overdue > 0
-                || waiting.size() + Math.max(sinceNudge, begun.size()) <= BURST_WINDOWS * window
-                || (begun.size() < window && load.getAsInt() < BUSY_WINDOWS * window);
+        return overdue > 0 || !isFlood() || (begun.size() < window && load.getAsInt() < BUSY_WINDOWS * window);
     }
 
-    /** Notes that a run has left memory again. */
+    boolean isFlood() {
+        return waiting.size() + Math.max(sinceNudge, begun.size()) > BURST_WINDOWS * window;
+    }
+
+    boolean hasBegun(String run) {
+        return !begun.isEmpty() && begun.contains(run);
+    }
+
+    /** Notes that a run has been read. */
     void finished(String run) {
         begun.remove(run);
     }

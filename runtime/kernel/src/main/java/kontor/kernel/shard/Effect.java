@@ -134,6 +134,11 @@ public sealed interface Effect {
         record Conflict(Message message) implements Result {}
 
         /** The shard is full. */
-        record Full(Message message) implements Result {}
+        record Full(Message message, @Nullable String reason) implements Result {
+            /** A refusal that gives no reason. */
+            public Full(Message message) {
+                this(message, null);
+            }
+        }
     }
 }

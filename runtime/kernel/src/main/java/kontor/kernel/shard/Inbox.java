@@ -27,15 +27,12 @@ final class Inbox {
     /** The type of a tick's message. */
     private static final String TICK = "kontor.tick";
 
-    /** A paused shard takes this fraction of its runs, so that there is room for the writes of the people who resume it. */
-    private static final int PAUSED_FRACTION = 5;
-
     private final ShardContext context;
     private final RunWaiters waiters;
     private final OpenPages pages;
     private final Runs runs;
     private final Participants participants;
-    private final int maxRuns;
+    private final RunQueue queue;
 
     // The hashes of messages by their identities.
     private final RecentValues recent = new RecentValues();
@@ -47,25 +44,26 @@ final class Inbox {
             OpenPages pages,
             Runs runs,
             Participants participants,
-            int maxRuns) {
+            RunQueue queue) {
         this.participants = participants;
         this.context = context;
         this.waiters = waiters;
         this.pages = pages;
         this.runs = runs;
-        this.maxRuns = maxRuns;
+        this.queue = queue;
     }
 
     /** Accepts messages from outside. */
     void submit(ShardCommand.Submit submit, Instant now, Out out) {
         var results = waiters.collect(submit.waiter(), submit.untilDone());
-        var full = runs.size() >= maxRuns;
+        // The messages of one request do not count against each other.
+        var refusals = refusals(submit.messages(), submit.stamp() != null);
         for (var given : submit.messages()) {
             var seen = submit.once() ? null : recent.get(given.identity());
             if (seen != null) {
                 results.refused(seen.equals(given.hash()) ? new Result.Duplicate(given) : new Result.Conflict(given));
-            } else if (full || isFullWhilePaused(given)) {
-                results.refused(new Result.Full(given));
+            } else if (!refusals.isEmpty() && refusals.get(given.identity()) instanceof Result full) {
+                results.refused(full);
             } else {
                 if (!submit.once()) {
                     recent.add(given.identity(), given.hash());
@@ -78,10 +76,15 @@ final class Inbox {
         results.done(out);
     }
 
-    private boolean isFullWhilePaused(Message given) {
-        return context.isPaused()
-                && runs.size() > maxRuns / PAUSED_FRACTION
-                && !PausedRules.carriesOut(context.model(), given.type());
+    /** Returns the results of the messages for whose runs there is no room, by identity. */
+    Map<String, Result> refusals(List<Message> messages, boolean isInBatch) {
+        var refusals = new HashMap<String, Result>();
+        for (var message : messages) {
+            if (queue.refusal(message, isInBatch) instanceof String reason) {
+                refusals.put(message.identity(), new Result.Full(message, reason));
+            }
+        }
+        return refusals;
     }
 
     void nudge() {

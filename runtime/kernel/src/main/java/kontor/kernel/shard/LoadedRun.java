@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.message.Message;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -46,6 +48,16 @@ final class LoadedRun {
         this.steps = steps;
         this.start = start;
         steps.forEach(this::note);
+    }
+
+    /** Estimates its heap. Parsed JSON takes about six times its text, and the rule has a copy as records. */
+    long bytes() {
+        // The rows of a page share its message.
+        long text = run.row() == null ? Sizes.of(message.data()) : 0;
+        for (var step : steps) {
+            text += WriteSizes.step(step);
+        }
+        return 1_000 + 8 * text;
     }
 
     Ticket ticket() {

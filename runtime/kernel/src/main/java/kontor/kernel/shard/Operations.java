@@ -163,7 +163,7 @@ final class Operations {
 
     private RunState stateAfter(RunRecord run, Operation operation) {
         var next = RunLifecycle.next(run.state(), Input.of(operation));
-        if (next != RunState.RUNNING) {
+        if (next != RunState.RUNNING || runs.isQueued(run.id())) {
             return next;
         }
         var after = runs.find(run.id());

@@ -8,32 +8,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Refused;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.WaitKey;
+import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.RunLifecycle.Input;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
+import kontor.kernel.shard.Turns.Lane;
+import kontor.kernel.shard.Turns.Need;
+import kontor.kernel.shard.Turns.Place;
+import kontor.kernel.shard.Turns.Stage;
 import org.jspecify.annotations.Nullable;
 
 /** The runs that a shard has in memory: starts each when it has its permits and its turn, and lets it leave again. */
 final class Runs {
     private final ShardContext context;
-    private final Backlog backlog;
+    private final Backlog timers;
+    private final Backlog answers;
     private final PendingReads reads;
     private final RunWaiters waiters;
     private final PassTable table;
     private final Passes passes;
     private final Batches batches;
     private final Coordinator coordinator;
-    private final Turns turns = new Turns();
+    private final Turns turns;
+    private final RunQueue queue;
     private final Map<String, LoadedRun> loadedRuns = new HashMap<>();
     private final Set<String> blocked = new LinkedHashSet<>();
-    /** The runs in memory whose turn has come while the node is paused. */
-    private final Set<String> held = new LinkedHashSet<>();
 
     /** The runs in memory whose turn has come before the transaction of an earlier attempt was applied. */
     private final Set<String> behindCommit = new HashSet<>();
@@ -43,7 +51,10 @@ final class Runs {
 
     Runs(
             ShardContext context,
-            Backlog backlog,
+            Backlog timers,
+            Backlog answers,
+            Turns turns,
+            RunQueue queue,
             PendingReads reads,
             RunWaiters waiters,
             PassTable table,
@@ -52,7 +63,10 @@ final class Runs {
             Coordinator coordinator) {
         this.coordinator = coordinator;
         this.context = context;
-        this.backlog = backlog;
+        this.timers = timers;
+        this.answers = answers;
+        this.turns = turns;
+        this.queue = queue;
         this.reads = reads;
         this.waiters = waiters;
         this.table = table;
@@ -64,7 +78,7 @@ final class Runs {
         return loadedRuns.size();
     }
 
-    /** How many runs have a thread; the others in memory wait for their turn, or for the end of a pause. */
+    /** How many runs have a thread; the others in memory wait for their turn. */
     int executing() {
         return executing;
     }
@@ -77,6 +91,18 @@ final class Runs {
     @Nullable
     LoadedRun find(String run) {
         return loadedRuns.get(run);
+    }
+
+    /** Whether a run waits in the store for its turn or for room. */
+    boolean isQueued(String run) {
+        return turns.find(run) instanceof Place place && place.stage.isQueued();
+    }
+
+    /** Returns how the previous attempt of a queued run has ended, which its record does not show. */
+    Start startOf(String run, Start otherwise) {
+        return turns.find(run) instanceof Place place && place.stage.isQueued() && place.start != null
+                ? place.start
+                : otherwise;
     }
 
     // --- starting
@@ -104,29 +130,87 @@ final class Runs {
     private void enter(LoadedRun loaded, boolean isNew, Instant now, Out out) {
         reads.changed(loaded.run.id());
         var rule = context.model().ruleOf(loaded.run);
+        var place = turns.find(loaded.run.id());
+        var isFirst = isNew || (place != null && place.isNew);
+        var hasPass = table.has(loaded.run.id());
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
-        var gated = table.has(loaded.run.id()) || (passes.controls(loaded.run, rule) && !turns.isKept(loaded.run.id()));
-        if (gated && !EachPage.isBranch(loaded.message) && !passes.admits(loaded, isNew, now, out)) {
+        var gated = (hasPass || (passes.controls(loaded.run, rule) && (place == null || !place.isPastGates)))
+                && !EachPage.isBranch(loaded.message);
+        var takesTurns = rule != null && !rule.options().parallel() && loaded.run.row() == null;
+        var waitsForGates =
+                gated && !hasPass && takesTurns && (place == null ? anyBeforeGates(loaded.run) : !place.hasTurn());
+        if (gated && !waitsForGates && !passes.admits(loaded, isFirst, now, out)) {
+            forget(loaded.run.id(), out);
             suspendAs(loaded, Input.WAIT, null, out);
             passes.queued(loaded, now, out);
             return;
         }
-        loadedRuns.put(loaded.run.id(), loaded);
-        var parallel = rule == null || rule.options().parallel() || loaded.run.row() != null;
-        if (parallel || turns.take(key(loaded.run), loaded.run.id())) {
+        if (place == null) {
+            place = join(loaded.run.id(), loaded.run.rule(), loaded.run.subject(), takesTurns);
+        } else if (!takesTurns) {
+            handOn(place, out);
+        }
+        place.isNew = isFirst;
+        seat(loaded, place, rule, waitsForGates, out);
+    }
+
+    private Place join(String run, String rule, String subject, boolean takesTurns) {
+        return turns.join(run, context.model().firstNameOf(rule), subject, takesTurns);
+    }
+
+    // They were queued before their rule had gates, and must reach these first.
+    private boolean anyBeforeGates(RunRecord run) {
+        return turns.queued() > 0
+                && turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
+                && lane.beforeGates > 0;
+    }
+
+    /** Starts a run, or lets it wait in memory or in the store. */
+    private void seat(LoadedRun loaded, Place place, @Nullable RuleModel rule, boolean waitsForGates, Out out) {
+        var before = place.stage;
+        queue.move(place, Stage.KEPT);
+        place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
+        place.bytes = loaded.bytes();
+        place.start = loaded.start;
+        place.isPastGates |= table.has(place.run);
+        var hasTurn = place.hasTurn();
+        var stays = hasTurn
+                ? before == Stage.GRANTED || queue.hasRoom(place)
+                : (before == Stage.AHEAD || place.lane.queued == 0) && queue.mayWaitInMemory(place.lane, place.bytes);
+        if (!stays || waitsForGates || context.holds(loaded.run.rule())) {
+            queue.store(place);
+            return;
+        }
+        place.isPastGates = true;
+        place.isNew = false;
+        loadedRuns.put(place.run, loaded);
+        if (hasTurn) {
             start(loaded, out);
+        } else {
+            queue.move(place, Stage.LOADED);
         }
     }
 
-    private String key(RunRecord run) {
-        return context.model().firstNameOf(run.rule()) + "\u0000" + run.subject();
+    private Need need(LoadedRun loaded, @Nullable RuleModel rule, boolean wasPaced) {
+        var limits = rule != null && table.has(loaded.run.id()) ? rule.flow().limits() : List.<FlowControl.Limit>of();
+        if (loaded.message.replyTo() != null
+                || (!limits.isEmpty() && limits.stream().anyMatch(limit -> limit.period() != null))) {
+            return Need.NOTHING;
+        }
+        var isWoken = timers.hasBegun(loaded.run.id()) || answers.hasBegun(loaded.run.id());
+        return limits.isEmpty() && (wasPaced || isWoken || queue.isOfFlood(loaded.message))
+                ? Need.MEMORY_AND_PACE
+                : Need.MEMORY;
     }
 
     private void start(LoadedRun loaded, Out out) {
+        var place = Objects.requireNonNull(turns.find(loaded.run.id()));
         if (context.holds(loaded.run.rule())) {
-            held.add(loaded.run.id());
+            loadedRuns.remove(place.run);
+            queue.store(place);
             return;
         }
+        queue.move(place, Stage.EXECUTING);
         if (coordinator.holds(loaded.run.id())) {
             behindCommit.add(loaded.run.id());
             return;
@@ -136,10 +220,11 @@ final class Runs {
         out.effect(new Effect.Start(loaded.ticket(), loaded.token));
     }
 
-    /** Starts the runs that the pause has held. */
-    void startHeld(Out out) {
-        held.forEach(run -> start(Objects.requireNonNull(loadedRuns.get(run)), out));
-        held.clear();
+    /** Reads a queued run again, if something else has used the read that was to bring it back. */
+    void readAgain(String run, Out out) {
+        if (turns.find(run) instanceof Place place && place.stage.isBeingRead()) {
+            reads.request(run, out);
+        }
     }
 
     /** Lets the runs continue whose transactions have been applied. */
@@ -191,10 +276,41 @@ final class Runs {
         if (!loaded.run.state().ended()) {
             passes.tellParent(loaded, now, out);
         }
-        var next = turns.leave(key(loaded.run), loaded.run.id());
-        var following = next == null ? null : loadedRuns.get(next);
-        if (following != null) {
-            start(following, out);
+        forget(loaded.run.id(), out);
+    }
+
+    /** Takes its place from a run that is not in memory. */
+    void forget(String run, Out out) {
+        if (turns.find(run) instanceof Place place) {
+            queue.move(place, Stage.KEPT);
+            handOn(place, out);
+            turns.remove(place);
+        }
+    }
+
+    private void handOn(Place place, Out out) {
+        var next = turns.giveUpTurn(place);
+        if (next == null) {
+            return;
+        }
+        if (loadedRuns.get(next.run) instanceof LoadedRun loaded) {
+            start(loaded, out);
+        } else if (next.stage == Stage.STORED) {
+            queue.store(next);
+        }
+        // Runs go to new gates one at a time.
+        if (place.lane.queued > 0
+                && !(context.model().rule(place.lane.rule.name) instanceof RuleModel rule
+                        && rule.flow().hasGates())) {
+            queue.readAhead(place, out);
+        }
+    }
+
+    /** Keeps the turn or place of a run that leaves memory for a while. */
+    private void keep(String run) {
+        if (turns.find(run) instanceof Place place) {
+            queue.move(place, Stage.KEPT);
+            place.isPastGates = true;
         }
     }
 
@@ -202,8 +318,7 @@ final class Runs {
         coordinator.abandon(loaded.run.id(), now, out);
         behindCommit.remove(loaded.run.id());
         loadedRuns.remove(loaded.run.id());
-        held.remove(loaded.run.id());
-        backlog.finished(loaded.run.id());
+
         if (loaded.token > 0) {
             executing--;
         }
@@ -216,7 +331,7 @@ final class Runs {
         timer(next, out);
         if (isInOrder(next)) {
             unload(loaded, now, out);
-            turns.keep(next.id());
+            keep(next.id());
         } else {
             leave(loaded, Status.RETRYING, now, out);
         }
@@ -231,11 +346,9 @@ final class Runs {
         moved(loaded, loaded.run.starting(1, loaded.run.fingerprint()).withError(error), null, out);
         blocked.remove(id);
         var pass = table.of(id);
-        if (isLoaded(id)) {
+        if (isLoaded(id) || isQueued(id)) {
             unload(loaded, now, out);
-            if (turns.has(key(loaded.run), id)) {
-                turns.keep(id);
-            }
+            keep(id);
         } else if (pass != null && pass.status() != Status.EXECUTING) {
             // It may be queued at a throttle.
             passes.left(loaded.run, Status.RETRYING, now, out);
@@ -278,8 +391,28 @@ final class Runs {
     /** Restores, after a crash, the turn of a run that waits for a retry. */
     void restoreTurn(RunRecord run) {
         if (isInOrder(run)) {
-            turns.take(key(run), run.id());
-            turns.keep(run.id());
+            join(run.id(), run.rule(), run.subject(), true).isPastGates = true;
+        }
+    }
+
+    /** Restores, after a crash, the place of a run that has not been read. */
+    void restore(ListedRun run) {
+        var rule = context.model().rule(run.rule());
+        // If only its own release has the rule, its options are unknown, and keeping the order is the safe choice.
+        if (run.state() == RunState.RUNNING || run.state() == RunState.BLOCKED) {
+            var place = join(
+                    run.id(),
+                    run.rule(),
+                    run.subject(),
+                    !run.isRow() && (rule == null || !rule.options().parallel()));
+            place.start = run.state() == RunState.RUNNING ? Start.INTERRUPTED : null;
+            place.isPastGates = table.has(run.id());
+            queue.store(place);
+        } else if (run.state() == RunState.RETRYING
+                && !run.isRow()
+                && !table.has(run.id())
+                && (rule == null || rule.options().inOrder())) {
+            join(run.id(), run.rule(), run.subject(), true).isPastGates = true;
         }
     }
 }

@@ -313,6 +313,7 @@ public final class ShardDriver {
             phase = new Phase.Stopped();
             callers.forEach(host::unanswered);
             callers.clear();
+            machine.close();
             host.stop();
         }
     }

@@ -38,7 +38,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardMachine {
     private final ShardContext context;
-    private final Backlog backlog;
+    private final RunMemory memory;
+    // Apart, so that a flood of timers does not hold up the runs whose message or answer has come.
+    private final Backlog timers;
+    private final Backlog answers;
+    private final Turns turns;
+    private final RunQueue queue;
     private final PendingReads reads;
     private final RunWaiters waiters;
     private final OpenPages pages;
@@ -89,9 +94,27 @@ public final class ShardMachine {
             DoubleSupplier jitter,
             LogicalClock clock,
             Guard guard) {
+        this(settings, model, snapshot, jitter, clock, guard, RunMemory.ofHeap(Long.MAX_VALUE), settings.maxRuns());
+    }
+
+    /** Creates a machine that shares its node's memory, and refuses a subject that has {@code maxWaiting} runs of one rule waiting. */
+    @ApiStatus.Internal
+    public ShardMachine(
+            Settings settings,
+            Model model,
+            ShardSnapshot snapshot,
+            DoubleSupplier jitter,
+            LogicalClock clock,
+            Guard guard,
+            RunMemory memory,
+            int maxWaiting) {
+        this.memory = memory;
         context = new ShardContext(settings.shard(), settings.shards(), model, jitter, clock, guard);
-        backlog = new Backlog(settings.wakeWindow());
-        reads = new PendingReads(backlog);
+        timers = new Backlog(settings.wakeWindow());
+        answers = new Backlog(settings.wakeWindow());
+        reads = new PendingReads(answers);
+        turns = new Turns(memory);
+        queue = new RunQueue(context, reads, turns, settings.maxRuns(), maxWaiting, settings.wakeWindow());
         waiters = new RunWaiters(context);
         pages = new OpenPages();
         outbox = new Outbox(context, this::receive, snapshot);
@@ -109,8 +132,8 @@ public final class ShardMachine {
 
         each = new EachSteps(context, outbox, reads, settings.pageSize(), settings.pagesInFlight(), snapshot);
         visits = new PageVisits(context, outbox, reads, each);
-        runs = new Runs(context, backlog, reads, waiters, table, passes, batches, coordinator);
-        inbox = new Inbox(context, waiters, pages, runs, participants, settings.maxRuns());
+        runs = new Runs(context, timers, answers, turns, queue, reads, waiters, table, passes, batches, coordinator);
+        inbox = new Inbox(context, waiters, pages, runs, participants, queue);
         ticks = new Ticks(context, inbox, snapshot);
         completion = new RunCompletion(context, outbox, reads, pages, batches, runs, ticks, visits);
         attempts = new Attempts(context, outbox, reads, table, passes, each, runs, completion, coordinator, visits);
@@ -159,12 +182,20 @@ public final class ShardMachine {
             suspended.recover(run, now, out);
             out.boundary();
         }
+        var timeouts = new HashMap<String, @Nullable Instant>();
+        for (var run : snapshot.listed()) {
+            context.clock().observe(run.startedAt());
+            suspended.recover(run, out);
+            if (run.wakeAt() != null) {
+                timeouts.put(run.id(), run.wakeAt());
+            }
+        }
         snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
         snapshot.pending().forEach(message -> inbox.recover(message, now, out));
         snapshot.delayed().forEach(delayed -> outbox.recoverDelayed(delayed, out));
         outbox.resend(out);
         each.recover(snapshot.each(), Moment.of(now), out);
-        var timeouts = new HashMap<String, @Nullable Instant>();
+
         snapshot.active()
                 .forEach(active -> timeouts.put(active.run().id(), active.run().wakeAt()));
         snapshot.waiting().forEach(waiting -> recover(waiting, timeouts.get(waiting.run()), out));
@@ -208,8 +239,8 @@ public final class ShardMachine {
     /** Ends a pause. For timers and ticks it was like a time in which the shard was down. */
     void resume(Instant now, Out out) {
         context.setPaused(false);
-        runs.startHeld(out);
-        backlog.addDeferred();
+        timers.addDeferred();
+        answers.addDeferred();
         ticks.recover(now, out);
         beginDue(now, out);
     }
@@ -265,7 +296,9 @@ public final class ShardMachine {
         participants.nudge(now, out);
         outbox.nudge(out);
         reads.retry(out);
-        backlog.nudge();
+        timers.nudge();
+        answers.nudge();
+        queue.nudge();
         ticks.nudge(now, out);
     }
 
@@ -278,7 +311,7 @@ public final class ShardMachine {
 
     private void woken(Due due) {
         if (due.message() == null || outbox.isNewlyDue(due.message())) {
-            backlog.add(due);
+            timers.add(due);
         }
     }
 
@@ -287,22 +320,42 @@ public final class ShardMachine {
         inbox.dispatchReleased(now, out);
         runs.continueCommitted(out);
         passes.proceed(now, out);
+        begin(timers, now, out);
+        begin(answers, now, out);
+        // A delayed message may have queued its runs.
+        passes.proceed(now, out);
+        queue.proceed(out);
+    }
+
+    private void begin(Backlog backlog, Instant now, Out out) {
         for (var due = backlog.next(this::load); due != null; due = backlog.next(this::load)) {
             if (due.message() != null && context.isPaused()) {
                 backlog.defer(due);
-            } else if (due.message() != null) {
-                outbox.undelay(due.message(), now, out);
+            } else if (due.message() instanceof Message message) {
+                if (backlog.isFlood()
+                        && message.cause() != null
+                        && message.cause().rule() instanceof String rule) {
+                    queue.noteFlood(rule);
+                }
+                outbox.undelay(message, now, out);
                 out.boundary();
-            } else if (due.run() != null && !runs.isLoaded(due.run())) {
-                reads.request(due.run(), out);
+            } else if (due.run() instanceof String run) {
+                if (runs.isLoaded(run)) {
+                    backlog.finished(run);
+                } else {
+                    reads.request(run, out);
+                }
             }
         }
-        // A delayed message may have queued its runs.
-        passes.proceed(now, out);
     }
 
     private int load() {
-        return runs.executing() + outbox.size();
+        return memory.woken().isFull() ? Integer.MAX_VALUE : outbox.size();
+    }
+
+    private void endRead(String run) {
+        timers.finished(run);
+        answers.finished(run);
     }
 
     /** Handles a run that has been read. */
@@ -313,11 +366,17 @@ public final class ShardMachine {
         var run = active.run().id();
         context.clock().observe(active.message().accepted());
         if (!reads.isCurrent(run, out)) {
-            operations.applyIfLoaded(run, now, out);
+            if (operations.applyIfLoaded(run, now, out)) {
+                endRead(run);
+            }
             return;
         }
         if (active.run().state().ended()) {
             waiters.ended(run, out);
+        }
+        if (Batches.follows(active)) {
+            // A recovery cannot see that without the run's steps.
+            runs.forget(run, out);
         }
         if (members.loaded(run, active, now, out) || held.loaded(run, active, Moment.of(now), out)) {
             visits.changed(run, out);
@@ -325,9 +384,8 @@ public final class ShardMachine {
         } else if (!operations.loaded(active, now, out)) {
             suspended.wake(active, now, out);
         }
-        if (!runs.isLoaded(run)) {
-            backlog.finished(run);
-        }
+        runs.readAgain(run, out);
+        endRead(run);
     }
 
     /** Handles a read that found no run, or that failed. */
@@ -345,7 +403,10 @@ public final class ShardMachine {
             members.loaded(run, null, now, out);
             held.loaded(run, null, Moment.of(now), out);
             waiters.ended(run, out);
-            backlog.finished(run);
+            if (runs.isQueued(run)) {
+                runs.forget(run, out);
+            }
+            endRead(run);
         }
     }
 
@@ -407,6 +468,17 @@ public final class ShardMachine {
         return operations.anyPending();
     }
 
+    /** Returns the refusals that these messages would get now. It looks only at their types and subjects. */
+    @ApiStatus.Internal
+    public List<Effect.Result> refusals(List<Message> messages) {
+        return List.copyOf(inbox.refusals(messages, false).values());
+    }
+
+    /** Gives the shard's memory back to the node. */
+    void close() {
+        turns.close();
+    }
+
     /** How many entities are reserved by transactions. */
     @ApiStatus.Internal
     public int reservations() {
@@ -433,9 +505,9 @@ public final class ShardMachine {
         return runs.isLoaded(run);
     }
 
-    /** How many runs and delayed messages are due and have not begun. */
+    /** How many runs and delayed messages are due and wait in the store. */
     public int backlog() {
-        return backlog.size();
+        return timers.size() + answers.size() + turns.queued();
     }
 
     /** How many of the shard's runs flow control holds back, by rule. */
@@ -456,7 +528,8 @@ public final class ShardMachine {
     /** Whether some work continues only with a {@link ShardCommand.Nudge}. */
     public boolean needsNudge() {
         return outbox.size() > 0
-                || backlog.size() > 0
+                || timers.size() + answers.size() > 0
+                || queue.needsNudge()
                 || reads.anyFailed()
                 || passes.needsNudge()
                 || participants.size() > 0;

@@ -9,7 +9,9 @@ import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param flow all rows of flow control, in any order
  * @param sleepers the timers of sleeping runs that the store has left out of {@code active}. A million may be due
  *     within the horizon, and nothing else of them is needed before then
+ * @param listed the runs that would follow those in {@code active}, but have not been read
  */
 public record ShardSnapshot(
         int shard,
@@ -46,7 +49,29 @@ public record ShardSnapshot(
         List<Waiting> waiting,
         List<OpenPage> pages,
         List<FlowRow> flow,
-        List<Due> sleepers) {
+        List<Due> sleepers,
+        List<ListedRun> listed) {
+    /** A shard whose runs have all been read. */
+    public ShardSnapshot(
+            int shard,
+            long sequence,
+            List<ActiveRun> active,
+            List<Message> pending,
+            List<Outgoing> outbox,
+            Map<Integer, Long> posted,
+            Map<Integer, Long> taken,
+            List<DelayedMessage> delayed,
+            List<OpenEach> each,
+            List<ScheduleState> schedules,
+            List<Waiting> waiting,
+            List<OpenPage> pages,
+            List<FlowRow> flow,
+            List<Due> sleepers) {
+        this(
+                shard, sequence, active, pending, outbox, posted, taken, delayed, each, schedules, waiting, pages, flow,
+                sleepers, List.of());
+    }
+
     /** A shard without flow control. */
     public ShardSnapshot(
             int shard,
@@ -74,6 +99,35 @@ public record ShardSnapshot(
      * @param steps its recorded steps by index
      */
     public record ActiveRun(RunRecord run, Message message, List<StepRecord> steps) {}
+
+    /**
+     * What a recovering shard must know of a run in order to leave it in the store.
+     *
+     * @param isRow whether it is a row or a branch
+     */
+    @ApiStatus.Internal
+    public record ListedRun(
+            String id,
+            String rule,
+            String subject,
+            boolean isRow,
+            RunState state,
+            Instant startedAt,
+            @Nullable Instant wakeAt,
+            boolean isCancelling) {
+        /** Drops the rest of a record, whose error alone may have kilobytes. */
+        public static ListedRun of(RunRecord run) {
+            return new ListedRun(
+                    run.id(),
+                    run.rule().intern(),
+                    run.subject(),
+                    run.row() != null,
+                    run.state(),
+                    run.startedAt(),
+                    run.wakeAt(),
+                    run.isCancelling());
+        }
+    }
 
     /** An envelope on its way. */
     public record Outgoing(int to, long sequence, Envelope envelope) {}
@@ -114,6 +168,14 @@ public record ShardSnapshot(
      * @param failed how many failed or were cancelled
      */
     public record OpenPage(Message message, int open, int completed, int failed) {}
+
+    /** Returns a copy with other runs. */
+    @ApiStatus.Internal
+    public ShardSnapshot withRuns(List<ActiveRun> read, List<ListedRun> unread) {
+        return new ShardSnapshot(
+                shard, sequence, read, pending, outbox, posted, taken, delayed, each, schedules, waiting, pages, flow,
+                sleepers, unread);
+    }
 
     /** A shard without history. */
     public static ShardSnapshot empty(int shard) {

@@ -7,6 +7,7 @@ import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.Branches;
 import kontor.kernel.run.Cancellations;
 import kontor.kernel.run.JointUndo;
@@ -18,6 +19,7 @@ import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.LoadedRun.Start;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 final class SuspendedRuns {
@@ -76,6 +78,17 @@ final class SuspendedRuns {
         }
     }
 
+    /** Recovers a run without reading it. */
+    void recover(ListedRun run, Out out) {
+        runs.restore(run);
+        if (run.isCancelling()) {
+            reads.answered(run.id());
+        }
+        if (run.wakeAt() != null) {
+            out.effect(new Effect.Timer(new Due(run.wakeAt(), run.id(), null)));
+        }
+    }
+
     private static RunRecord starting(RunRecord run, int attempt) {
         return run.starting(attempt, run.fingerprint());
     }
@@ -91,6 +104,7 @@ final class SuspendedRuns {
             }
             passes.left(stopped, Status.SUSPENDED, now, out);
             runs.blocked(run.id());
+            runs.forget(run.id(), out);
             return;
         }
         if (!run.equals(active.run())) {
@@ -128,7 +142,7 @@ final class SuspendedRuns {
             // The answer is already recorded, so no later step can have been attempted, unless a compensation is
             // continued.
             var start = Undo.isUnderWay(active.steps()) ? Start.RETRY : Start.FIRST;
-            resume(active, starting(run, run.attempts()), start, now, out);
+            resume(active, starting(run, run.attempts()), runs.startOf(run.id(), start), now, out);
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
                 Runs.timer(run, out);
@@ -233,7 +247,11 @@ final class SuspendedRuns {
         var start = pass != null && (pass.status() == Status.QUEUED || pass.status() == Status.ADMITTED)
                 ? Start.valueOf(pass.terms().start())
                 : active.run().wasInterrupted() ? Start.INTERRUPTED : Start.RETRY;
-        return new LoadedRun(active.run(), active.message(), active.steps(), start);
+        return new LoadedRun(
+                active.run(),
+                active.message(),
+                active.steps(),
+                runs.startOf(active.run().id(), start));
     }
 
     private void windDown(ActiveRun active, Moment now, Out out) {

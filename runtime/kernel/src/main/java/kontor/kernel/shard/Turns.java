@@ -1,57 +1,218 @@
 package kontor.kernel.shard;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/** For each key, the run that has the turn and the runs that wait for it, in order. */
+/** The places of the runs that execute or want to, by rule and subject, with their order and their use of memory. {@link RunQueue} moves them. */
 final class Turns {
-    private final Map<String, Deque<String>> queues = new HashMap<>();
-    private final Set<String> suspended = new HashSet<>();
+    /** The stack and the journal of an attempt. */
+    private static final int ATTEMPT_BYTES = 16 << 10;
 
-    /** Takes the turn, or a place in its queue. Returns whether the run has the turn. */
-    boolean take(String key, String run) {
-        var queue = queues.computeIfAbsent(key, _ -> new ArrayDeque<>(2));
-        if (!suspended.remove(run)) {
-            queue.add(run);
+    private static final int PLACE_BYTES = 250;
+    private static final int LANE_BYTES = 550;
+
+    enum Stage {
+        /** It pauses before its next attempt, and a timer or a read will bring it back. */
+        KEPT,
+        /** It waits for its turn in the store. */
+        STORED,
+        /** It is being read, because its turn is near. */
+        AHEAD,
+        /** It waits for its turn in memory. */
+        LOADED,
+        /** It has its turn, and waits in the store for room or for the end of a pause. */
+        READY,
+        /** It has room, and is being read. */
+        GRANTED,
+        EXECUTING;
+
+        boolean isBeingRead() {
+            return this == AHEAD || this == GRANTED;
         }
-        return run.equals(queue.peek());
+
+        boolean isQueued() {
+            return this == STORED || this == READY || isBeingRead();
+        }
     }
 
-    /** Keeps the turn or place of a run that leaves memory for a while. */
-    void keep(String run) {
-        suspended.add(run);
+    /** What a run needs in order to execute, besides its turn. */
+    enum Need {
+        /** Another run waits for its answer, or a throttle has chosen its time. */
+        NOTHING,
+        MEMORY,
+        /** It has woken, perhaps with many others, or such a flood has caused it. */
+        MEMORY_AND_PACE
     }
 
-    /** Whether a run has the turn, or a place in its queue. */
-    boolean has(String key, String run) {
-        var queue = queues.get(key);
-        return queue != null && queue.contains(run);
+    /** The runs of one rule. */
+    static final class OfRule {
+        final String name;
+        final RunMemory.Share loaded;
+        final RunMemory.Share queued;
+        final Map<String, Lane> lanes = new HashMap<>();
+        int active;
+        int paced;
+        int pacedLanes;
+
+        private OfRule(String name, RunMemory memory) {
+            this.name = name;
+            loaded = memory.loaded(name);
+            queued = memory.queued(name);
+        }
     }
 
-    /** Whether a run has left memory but kept its turn or place. */
-    boolean isKept(String run) {
-        return suspended.contains(run);
+    /** The runs of one rule and subject. Those that execute or have room to are active. */
+    static final class Lane {
+        final OfRule rule;
+        final String subject;
+        /** The first has the turn. Parallel runs are not among them. */
+        final SequencedSet<Place> order = LinkedHashSet.newLinkedHashSet(1);
+
+        int size;
+        int active;
+        int paced;
+        int queued;
+        int beforeGates;
+        long activeBytes;
+        long waitingBytes;
+
+        private Lane(OfRule rule, String subject) {
+            this.rule = rule;
+            this.subject = subject;
+        }
     }
 
-    /** Releases a run's turn or place. Returns the run that gets the turn; null if none waits, or another run still has it. */
+    /** One run. Its need, size and relation to the gates are counted, so they change only while it is {@link Stage#KEPT}. */
+    static final class Place {
+        final String run;
+        final Lane lane;
+        Stage stage = Stage.KEPT;
+        Need need = Need.MEMORY;
+        /** The heap that its message and steps take; zero if it has not been read yet. */
+        long bytes;
+
+        boolean isPastGates;
+        boolean isNew;
+        /** How its previous attempt ended; null if its record says so. */
+        LoadedRun.@Nullable Start start;
+
+        private Place(String run, Lane lane) {
+            this.run = run;
+            this.lane = lane;
+        }
+
+        boolean hasTurn() {
+            return !lane.order.contains(this) || lane.order.getFirst() == this;
+        }
+    }
+
+    private final RunMemory memory;
+    private final Map<String, OfRule> rules = new HashMap<>();
+    private final Map<String, Place> places = new HashMap<>();
+    private int inMemory;
+    private int queued;
+
+    Turns(RunMemory memory) {
+        this.memory = memory;
+    }
+
     @Nullable
-    String leave(String key, String run) {
-        suspended.remove(run);
-        var queue = queues.get(key);
-        if (queue == null) {
-            return null;
+    Place find(String run) {
+        return places.get(run);
+    }
+
+    OfRule rule(String name) {
+        return rules.computeIfAbsent(name, _ -> new OfRule(name, memory));
+    }
+
+    /** How many runs are in memory, or being read. */
+    int inMemory() {
+        return inMemory;
+    }
+
+    /** How many runs wait in the store. */
+    int queued() {
+        return queued;
+    }
+
+    Place join(String run, String rule, String subject, boolean takesTurns) {
+        var ofRule = rule(rule);
+        var place = new Place(run, ofRule.lanes.computeIfAbsent(subject, _ -> new Lane(ofRule, subject)));
+        places.put(run, place);
+        place.lane.size++;
+        if (takesTurns) {
+            place.lane.order.add(place);
         }
-        var wasFirst = run.equals(queue.peek());
-        queue.remove(run);
-        if (queue.isEmpty()) {
-            queues.remove(key);
-            return null;
+        return place;
+    }
+
+    /** Takes a run out of its lane's order. Returns the run that gets the turn; null if none waits, or another still has it. */
+    @Nullable
+    Place giveUpTurn(Place place) {
+        var order = place.lane.order;
+        var wasFirst = !order.isEmpty() && order.getFirst() == place;
+        order.remove(place);
+        return wasFirst && !order.isEmpty() ? order.getFirst() : null;
+    }
+
+    /** Removes a run that is kept, and is in no order. */
+    void remove(Place place) {
+        places.remove(place.run);
+        if (--place.lane.size == 0) {
+            place.lane.rule.lanes.remove(place.lane.subject);
         }
-        return wasFirst ? queue.peek() : null;
+    }
+
+    void move(Place place, Stage stage) {
+        count(place, -1);
+        place.stage = stage;
+        count(place, 1);
+    }
+
+    private void count(Place place, int sign) {
+        var lane = place.lane;
+        if (place.stage.isQueued()) {
+            queued += sign;
+            lane.queued += sign;
+            lane.beforeGates += place.isPastGates ? 0 : sign;
+        }
+        switch (place.stage) {
+            case KEPT -> {
+                // It costs little more than its timer.
+            }
+            case STORED, READY -> {
+                long bytes = PLACE_BYTES + (place.stage == Stage.READY ? LANE_BYTES : 0);
+                (place.need == Need.MEMORY_AND_PACE ? memory.woken() : lane.rule.queued).add(sign * bytes);
+            }
+            case AHEAD, LOADED -> {
+                inMemory += sign;
+                lane.waitingBytes += sign * place.bytes;
+                lane.rule.loaded.add(sign * place.bytes);
+            }
+            case GRANTED, EXECUTING -> countActive(place, sign);
+        }
+    }
+
+    private void countActive(Place place, int sign) {
+        var lane = place.lane;
+        long bytes = sign * (place.bytes + ATTEMPT_BYTES);
+        inMemory += sign;
+        lane.active += sign;
+        lane.activeBytes += bytes;
+        lane.rule.active += sign;
+        lane.rule.loaded.add(bytes);
+        if (place.need == Need.MEMORY_AND_PACE) {
+            lane.rule.pacedLanes += Integer.signum(lane.paced + sign) - Integer.signum(lane.paced);
+            lane.paced += sign;
+            lane.rule.paced += sign;
+        }
+    }
+
+    /** Gives the shard's memory back to the node. */
+    void close() {
+        places.values().forEach(place -> move(place, Stage.KEPT));
     }
 }

@@ -8,7 +8,7 @@
  *   <li>the ways to other shards and to stored runs: {@code Outbox}, {@code PendingReads};
  *   <li>transactions: {@code Participants}, {@code Coordinator};
  *   <li>flow control: {@code PassTable}, {@code Debounces}, {@code Passes}, {@code Batches};
- *   <li>how runs begin: {@code EachSteps}, {@code PageVisits}, {@code Runs}, {@code Inbox}, {@code Ticks};
+ *   <li>how runs begin: {@code EachSteps}, {@code PageVisits}, {@code Turns}, {@code RunQueue}, {@code Runs}, {@code Inbox}, {@code Ticks};
  *   <li>how they end and continue: {@code RunCompletion}, {@code Attempts}, {@code SuspendedRuns}, {@code Operations},
  *       {@code HeldRuns}, {@code BatchMembers};
  *   <li>{@link kontor.kernel.shard.ShardMachine}, which builds these parts and gives each command to one, and

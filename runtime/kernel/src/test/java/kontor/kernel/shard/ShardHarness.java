@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -24,6 +27,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.ScheduleState;
 import kontor.kernel.words.Warehouse;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,8 @@ final class ShardHarness {
     static final Instant AT = Instant.parse("2026-11-01T10:00:00Z");
 
     Instant now = Instant.parse("2026-11-01T10:00:00Z");
-    private final ShardMachine machine;
+    ShardMachine machine;
+    private final Deque<String> unread = new ArrayDeque<>();
     private final Map<String, RunRecord> runs = new LinkedHashMap<>();
     private final Map<String, Message> messages = new HashMap<>();
     private final Map<String, Map<Integer, StepRecord>> steps = new HashMap<>();
@@ -43,8 +48,12 @@ final class ShardHarness {
     private Out last = new Out();
 
     ShardHarness(Model model, int shards, ShardSnapshot snapshot, Instant now) {
+        this(new ShardMachine(new Settings(0, shards, 100, 2, 2), model, snapshot, () -> 0), snapshot, now);
+    }
+
+    ShardHarness(ShardMachine machine, ShardSnapshot snapshot, Instant now) {
         this.now = now;
-        machine = new ShardMachine(new Settings(0, shards, 100, 2, 2), model, snapshot, () -> 0);
+        this.machine = machine;
         machine.recover(snapshot, now, last);
         keep();
     }
@@ -106,6 +115,7 @@ final class ShardHarness {
                 }
             }
         }
+        effects(Effect.Load.class).forEach(load -> unread.add(load.run()));
         for (var start : effects(Effect.Start.class)) {
             tokens.put(start.ticket().run().id(), start.token());
             started.add(start.ticket().run().id());
@@ -201,7 +211,35 @@ final class ShardHarness {
         }
     }
 
+    /** Answers reads until the shard asks for none, and returns their number. */
+    int reads() {
+        int count = 0;
+        for (; !unread.isEmpty(); count++) {
+            loaded(unread.element());
+        }
+        return count;
+    }
+
+    /** Continues with another machine, which recovers the open runs without reading them. */
+    void restart(Function<ShardSnapshot, ShardMachine> next) {
+        var snapshot = ShardSnapshot.empty(0)
+                .withRuns(
+                        List.of(),
+                        runs.values().stream()
+                                .filter(run -> !run.state().ended())
+                                .map(ListedRun::of)
+                                .toList());
+        machine.close();
+        machine = next.apply(snapshot);
+        unread.clear();
+        started.clear();
+        last = new Out();
+        machine.recover(snapshot, now, last);
+        keep();
+    }
+
     void loaded(String run) {
+        unread.remove(run);
         tell(new ShardCommand.Loaded(stored(run)));
     }
 

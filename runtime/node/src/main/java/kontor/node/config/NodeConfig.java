@@ -247,15 +247,20 @@ public record NodeConfig(
     }
 
     private static NodeSettings node(ConfigSource source, boolean clustered) {
+        int inMemory = source.number("runs.in-memory-per-shard");
+        int waiting = source.number("runs.waiting-per-subject");
+        // Whoever has lowered only the first wants senders to be refused early.
+        var isInherited = inMemory < NodeSettings.DEFAULT.maxRuns() && waiting == NodeSettings.DEFAULT.maxWaiting();
         return new NodeSettings(
                 source.number("shards"),
-                source.number("runs.in-memory-per-shard"),
+                inMemory,
                 source.number("runs.each.page"),
                 source.number("runs.each.pages-in-flight"),
                 source.duration("runs.timer-horizon"),
                 source.duration("entities.idle"),
                 source.duration("entities.patience"),
-                clustered);
+                clustered,
+                isInherited ? inMemory : waiting);
     }
 
     /** Returns the settings with which the {@link #store} is opened. */

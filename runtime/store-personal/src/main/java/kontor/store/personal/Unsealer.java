@@ -286,7 +286,8 @@ final class Unsealer {
                                 message(one.message()), one.open(), one.completed(), one.failed()))
                         .toList(),
                 stored.flow().stream().map(this::flow).toList(),
-                stored.sleepers());
+                stored.sleepers(),
+                stored.listed());
     }
 
     private FlowRow flow(FlowRow stored) {

@@ -12,10 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.PageCounts;
-import kontor.kernel.backend.Recovery;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.backend.Slot;
@@ -23,9 +21,8 @@ import kontor.kernel.message.Envelope;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
-import kontor.kernel.run.RunRecord;
-import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import kontor.kernel.where.WaitAddress;
@@ -44,27 +41,21 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
                     new Sql(
                             RunReads.LINKED + "shard = ? AND due <= ? ORDER BY position + 0",
                             List.of(shard, Times.of(horizon))),
-                    RunReads::linked);
+                    row -> ListedRun.of(PackedBodies.run(row, 1)));
             var ticked = slots.stream()
                     .map(slot ->
                             slot instanceof Slot.Schedule one ? one.schedule().run() : null)
                     .filter(Objects::nonNull)
                     .toList();
-            var sleeping = due.stream().collect(Collectors.partitioningBy(one -> onlySleeps(one.run())));
             return new StoredShard(
                     slots,
-                    RunReads.active(session, sleeping.getOrDefault(false, List.of()), Integer.MAX_VALUE),
-                    sleeping.getOrDefault(true, List.of()).stream()
-                            .map(one -> Objects.requireNonNull(Recovery.timer(one.run())))
-                            .toList(),
+                    List.of(),
+                    List.of(),
                     MessageReads.pendingOf(session, shard),
                     pages(session, shard),
-                    RunReads.states(session, ticked));
+                    RunReads.states(session, ticked),
+                    due);
         });
-    }
-
-    private static boolean onlySleeps(RunRecord run) {
-        return run.state() == RunState.SLEEPING && run.operations().isEmpty();
     }
 
     private static List<Slot> slots(Session session, int shard, Instant horizon) throws SQLException {

@@ -20,6 +20,7 @@ public final class Dice implements Chance {
     private final double refused;
     private final int window;
     private final boolean clocksJump;
+    private final long runMemory;
     private boolean faulty = true;
 
     public Dice(long seed) {
@@ -32,6 +33,8 @@ public final class Dice implements Chance {
         this.refused = random.nextBoolean() ? 0 : random.nextDouble() * 0.03;
         this.window = 1 + random.nextInt(3);
         this.clocksJump = random.nextBoolean();
+        // Not drawn, so that the other seeds keep their course.
+        this.runMemory = seed % 3 == 1 ? Math.floorMod(seed / 3, 4) * 60_000L : Long.MAX_VALUE;
     }
 
     public SplittableRandom random() {
@@ -139,6 +142,11 @@ public final class Dice implements Chance {
     @Override
     public int wakeWindow() {
         return window;
+    }
+
+    @Override
+    public long runMemory() {
+        return runMemory;
     }
 
     @Override

@@ -12,8 +12,10 @@ import kontor.kernel.backend.Pruning;
 import kontor.kernel.backend.Pruning.RunEnd;
 import kontor.kernel.backend.Recovery;
 import kontor.kernel.backend.ScannedShards;
+import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
 /** Scans the tables in memory for the rows of shards. */
 final class MemoryShardRows extends ScannedShards {
@@ -36,10 +38,7 @@ final class MemoryShardRows extends ScannedShards {
     public CompletionStage<StoredShard> read(int shard, Instant horizon) {
         return tables.now(() -> new StoredShard(
                 tables.slots.ofShard(shard),
-                runs(shard)
-                        .filter(row -> Recovery.needs(row.run, horizon))
-                        .map(row -> row.active(Integer.MAX_VALUE))
-                        .toList(),
+                List.of(),
                 List.of(),
                 tables.messages
                         .after(0)
@@ -52,7 +51,11 @@ final class MemoryShardRows extends ScannedShards {
                         .distinct()
                         .map(page -> PageCounts.of(runs(page)).page(page.message))
                         .toList(),
-                runs(shard).collect(Collectors.toMap(row -> row.run.id(), row -> row.run.state()))));
+                runs(shard).collect(Collectors.toMap(row -> row.run.id(), row -> row.run.state())),
+                runs(shard)
+                        .filter(row -> Recovery.needs(row.run, horizon))
+                        .map(row -> ListedRun.of(row.run))
+                        .toList()));
     }
 
     @Override

@@ -85,6 +85,11 @@ public interface Chance {
         return 10_000;
     }
 
+    /** The bytes that a shard has for whole runs. With few, most runs wait in the store. */
+    default long runMemory() {
+        return Long.MAX_VALUE;
+    }
+
     /** A number from 0 to 1 that spreads retries. */
     default double jitter() {
         return 0;

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityWrites;
 import kontor.kernel.entity.Stored;
@@ -27,12 +28,14 @@ import kontor.kernel.port.Store.Due;
 import kontor.kernel.shard.Effect;
 import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.Out;
+import kontor.kernel.shard.RunMemory;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardDriver;
 import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.WaitSearches;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +63,7 @@ final class VirtualShard implements ShardDriver.Host {
     private @Nullable ShardDriver driver;
     private EntityInput.@Nullable Step lastStep;
     private Incarnation incarnation;
+    private RunMemory memory = RunMemory.ofHeap(0);
     private boolean lingering;
     private Instant horizon = Instant.MIN;
     private int life;
@@ -108,14 +112,15 @@ final class VirtualShard implements ShardDriver.Host {
         return Objects.requireNonNull(driver, "the shard is up");
     }
 
-    /** Envelopes for other shards, runs in memory, the backlog, and reservations. */
+    /** Envelopes for other shards, runs in memory, the backlog, reservations, and memory that was not given back. */
     int unfinished() {
         return driver == null
                 ? 0
                 : driver.machine().outgoing()
                         + driver.machine().liveRuns()
                         + driver.machine().backlog()
-                        + driver.machine().reservations();
+                        + driver.machine().reservations()
+                        + (memory.used() == 0 ? 0 : 1);
     }
 
     // --- time
@@ -240,10 +245,27 @@ final class VirtualShard implements ShardDriver.Host {
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
         var snapshot = context.join(context.store.shard(number, horizon));
+        if (context.chance.runMemory() < Long.MAX_VALUE) {
+            // As if the shard had a long backlog ahead of these runs.
+            snapshot = snapshot.withRuns(
+                    List.of(),
+                    Stream.concat(
+                                    snapshot.active().stream().map(one -> ListedRun.of(one.run())),
+                                    snapshot.listed().stream())
+                            .toList());
+        }
+        memory = new RunMemory(context.chance.runMemory(), Long.MAX_VALUE);
         incarnation.reserved().recover(snapshot);
         searches = new WaitSearches(snapshot.waiting());
         var machine = new ShardMachine(
-                settings, context.model, snapshot, context.chance::jitter, context.stamps, context.guard);
+                settings,
+                context.model,
+                snapshot,
+                context.chance::jitter,
+                context.stamps,
+                context.guard,
+                memory,
+                Integer.MAX_VALUE);
         machine.nameRuns(context.outside::named);
         if (node.isPaused()) {
             machine.pause();

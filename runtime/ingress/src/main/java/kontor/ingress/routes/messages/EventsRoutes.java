@@ -180,7 +180,7 @@ public final class EventsRoutes {
             if (Code.ID_REUSED.is(refusal.code())) {
                 refuseReusedIds(all);
             }
-            throw refusal;
+            throw FailedBatch.explain(refusal, all, context.store());
         }
     }
 

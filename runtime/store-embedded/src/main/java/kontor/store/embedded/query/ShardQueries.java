@@ -15,6 +15,7 @@ import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
@@ -30,8 +31,8 @@ import kontor.store.packed.StepText;
 
 /** Reads the rows of shards. */
 public final class ShardQueries {
-    private static final String ACTIVE = "SELECT r.run, " + RowMappers.RUN + ", " + RowMappers.MESSAGE
-            + " FROM k_run r JOIN k_message m ON m.position = r.message ";
+    private static final String WITH_MESSAGE = " FROM k_run r JOIN k_message m ON m.position = r.message ";
+    private static final String ACTIVE = "SELECT r.run, " + RowMappers.RUN + ", " + RowMappers.MESSAGE + WITH_MESSAGE;
     private static final String DUE = "shard = ? AND " + SqliteSchema.ASLEEP + " AND wake <= ?";
     private static final String TIMERS = "SELECT id, wake FROM k_run WHERE " + DUE;
 
@@ -50,14 +51,7 @@ public final class ShardQueries {
         slots.addAll(schedules(db, shard, ticked));
         return new StoredShard(
                 slots,
-                db.list(
-                        ACTIVE + "WHERE r.run IN (SELECT run FROM k_run WHERE shard = ? AND state IN "
-                                + SqliteSchema.AWAKE + " UNION ALL SELECT run FROM k_run WHERE " + DUE + " AND NOT "
-                                + ONLY_SLEEPING + ") ORDER BY r.run",
-                        row -> active(db, row, Integer.MAX_VALUE),
-                        shard,
-                        shard,
-                        until),
+                List.of(),
                 db.list(TIMERS + " AND " + ONLY_SLEEPING, ShardQueries::timer, shard, until),
                 db.list(
                         "SELECT " + RowMappers.MESSAGE + " FROM k_message m WHERE shard = ? AND pending IS NOT NULL"
@@ -65,7 +59,16 @@ public final class ShardQueries {
                         row -> RowMappers.message(row, 1),
                         shard),
                 pages(db, shard),
-                ticked);
+                ticked,
+                db.list(
+                        "SELECT " + RowMappers.RUN + WITH_MESSAGE
+                                + "WHERE r.run IN (SELECT run FROM k_run WHERE shard = ? AND state IN "
+                                + SqliteSchema.AWAKE + " UNION ALL SELECT run FROM k_run WHERE " + DUE + " AND NOT "
+                                + ONLY_SLEEPING + ") ORDER BY r.run",
+                        row -> ListedRun.of(RowMappers.run(row, 1)),
+                        shard,
+                        shard,
+                        until));
     }
 
     private static List<Slot> slots(SqlConnection db, int shard, Instant horizon) throws SQLException {

@@ -1,12 +1,13 @@
 package kontor.store.cassandra.shard.read;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,8 @@ import java.util.stream.Stream;
 import kontor.kernel.backend.CoalescedQuery;
 import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.backend.Recovery;
 import kontor.kernel.backend.Sink;
-import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunRecord;
@@ -27,6 +28,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.store.cassandra.cql.Batches;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Slice;
@@ -62,16 +64,6 @@ public final class RunReads {
     /** A run that a list names. Its state may have changed since. */
     private record Candidate(Mark mark, String run) {}
 
-    /** A stored run with its steps and its message. */
-    record RunDetails(
-            StoredRun stored,
-            List<StepRecord> steps,
-            @Nullable Message message) {
-        ActiveRun active() {
-            return new ActiveRun(stored.run(), Objects.requireNonNull(message, "a run's message stays"), steps);
-        }
-    }
-
     public RunReads(Cql cql, int shards) {
         this.cql = cql;
         this.shards = Position.checkShards(shards);
@@ -83,18 +75,7 @@ public final class RunReads {
 
     /** Reads a run with its steps up to an index. The run's own row precedes them. */
     public CompletionStage<Optional<ActiveRun>> parked(String id, int lastStep) {
-        return details(cql.all(WHOLE + " AND step <= ?", id, lastStep))
-                .thenApply(found ->
-                        found.filter(details -> details.message() != null).map(RunDetails::active));
-    }
-
-    /** Reads a run with its steps and its message. */
-    CompletionStage<Optional<RunDetails>> details(String id) {
-        return details(cql.all(WHOLE, id));
-    }
-
-    private CompletionStage<Optional<RunDetails>> details(CompletionStage<List<Row>> read) {
-        return read.thenCompose(rows -> {
+        return cql.all(WHOLE + " AND step <= ?", id, lastStep).thenCompose(rows -> {
             var itself = rows.stream()
                     .filter(row -> row.getInt("step") == ShardTables.RUN_ROW)
                     .findFirst();
@@ -107,8 +88,24 @@ public final class RunReads {
                     .map(row -> Wire.read(ShardTables.bytes(row, "body"), StepRecord.class))
                     .toList();
             return messages.at(new Location(stored.position(), stored.type()))
-                    .thenApply(message -> Optional.of(new RunDetails(stored, steps, message.orElse(null))));
+                    .thenApply(found -> found.map(message -> new ActiveRun(stored.run(), message, steps)));
         });
+    }
+
+    /** Lists those of these runs that a recovery needs. */
+    CompletionStage<List<ListedRun>> oldestFirst(Collection<String> ids, Instant horizon) {
+        return Parallel.all(
+                        ids,
+                        id -> cql.first(StoredRun.BY_ID, id)
+                                .thenApply(row -> row.map(StoredRun::of)
+                                        .filter(one -> Recovery.needs(one.run(), horizon))
+                                        .map(one ->
+                                                Map.entry(new Mark(one.position(), one.n()), ListedRun.of(one.run())))))
+                .thenApply(found -> found.stream()
+                        .flatMap(Optional::stream)
+                        .sorted(Map.Entry.comparingByKey(OLDEST_FIRST))
+                        .map(Map.Entry::getValue)
+                        .toList());
     }
 
     private CompletionStage<Optional<RunRecord>> stored(String id) {

@@ -3,7 +3,6 @@ package kontor.store.cassandra.shard.read;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,8 +21,10 @@ import java.util.stream.Stream;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.backend.ShardRows;
+import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.flow.FlowRow;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
@@ -115,11 +116,12 @@ public final class ShardReads implements ShardRows {
     public CompletionStage<StoredShard> read(int shard, Instant horizon) {
         return metrics.read(() -> ShardSlices.own(cql, shard)
                 .thenApply(SlotRow::of)
-                .thenCompose(own -> timers(shard, own, Instant.MIN, horizon).thenCompose(timers -> read(own, timers))));
+                .thenCompose(own ->
+                        timers(shard, own, Instant.MIN, horizon).thenCompose(timers -> read(own, timers, horizon))));
     }
 
     /** Reads the rows to which a shard's own rows and its timers refer, all at once. A timer does not say why its run waits. */
-    private CompletionStage<StoredShard> read(List<SlotRow> own, List<Due> timers) {
+    private CompletionStage<StoredShard> read(List<SlotRow> own, List<Due> timers, Instant horizon) {
         var slots = new ArrayList<>(
                 own.stream().map(SlotRow::slot).filter(Objects::nonNull).toList());
         var needed =
@@ -131,32 +133,20 @@ public final class ShardReads implements ShardRows {
                 slots.add(new Slot.Delayed(new DelayedMessage(timer.message(), timer.at())));
             }
         }
-        var active = active(needed).toCompletableFuture();
+        var listed = runs.oldestFirst(needed, horizon).toCompletableFuture();
         var pending = messages(of(SlotKind.PENDING, own), SlotRow::n, (_, message) -> message);
         var pages = messages(
                 of(SlotKind.PAGE, own),
                 row -> Long.parseLong(row.name()),
                 (row, message) -> PagePlans.counts(row.n(), row.m()).page(message));
         var ticked = ticked(slots).toCompletableFuture();
-        return CompletableFuture.allOf(active, pending, pages, ticked)
-                .thenApply(_ ->
-                        new StoredShard(slots, active.join(), List.of(), pending.join(), pages.join(), ticked.join()));
+        return CompletableFuture.allOf(listed, pending, pages, ticked)
+                .thenApply(_ -> new StoredShard(
+                        slots, List.of(), List.of(), pending.join(), pages.join(), ticked.join(), listed.join()));
     }
 
     private static Stream<SlotRow> of(SlotKind kind, List<SlotRow> own) {
         return own.stream().filter(row -> row.kind() == kind);
-    }
-
-    private CompletionStage<List<ActiveRun>> active(Collection<String> ids) {
-        return Parallel.all(ids, runs::details)
-                .thenApply(found -> found.stream()
-                        .flatMap(Optional::stream)
-                        .filter(details -> details.message() != null)
-                        .sorted(Comparator.comparingLong((RunReads.RunDetails details) ->
-                                        details.stored().position())
-                                .thenComparingInt(details -> details.stored().n()))
-                        .map(RunReads.RunDetails::active)
-                        .toList());
     }
 
     /** Reads the messages of rows that hold a position and a type, oldest first. */

@@ -1,0 +1,247 @@
+package kontor.kernel.shard;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import kontor.kernel.message.Message;
+import kontor.kernel.shard.Turns.Lane;
+import kontor.kernel.shard.Turns.Need;
+import kontor.kernel.shard.Turns.Place;
+import kontor.kernel.shard.Turns.Stage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which runs execute, which wait in memory and which wait in the store, and reads those back. A run that waits in the store is
+ * simply {@code running} there, so nothing is written for it. See docs/internals/backlog.md.
+ */
+final class RunQueue {
+    /** The runs that wait in memory for one turn take at most this much. */
+    private static final int WAITING_BYTES = 512 << 10;
+
+    private static final int READ_AHEAD = 32;
+    /** Reserved for a run whose size is unknown until it has been read. */
+    private static final int UNREAD_BYTES = 1 << 20;
+    /** One subject of a parallel rule, and the runs that only wait, stop at this fraction of the free memory. */
+    private static final int FRACTION = 4;
+    /** After this many nudges without a start, a run starts without room: those that have it may be waiting for this one. */
+    private static final int DEADLOCKED_NUDGES = 30;
+
+    private record LineKey(String rule, Need need) {}
+
+    /** The ready runs of one rule and need. Their subjects are served in rotation. */
+    private static final class Line {
+        final SequencedMap<Lane, SequencedSet<Place>> lanes = new LinkedHashMap<>();
+        int stalled;
+        int overdue;
+    }
+
+    private final ShardContext context;
+    private final PendingReads reads;
+    private final Turns turns;
+    private final int maxRuns;
+    private final int maxWaiting;
+    private final int window;
+    private final Map<LineKey, Line> lines = new LinkedHashMap<>();
+    /** The rules that have a flood, with the nudges since it was last seen. */
+    private final Map<String, Integer> floods = new HashMap<>();
+
+    RunQueue(ShardContext context, PendingReads reads, Turns turns, int maxRuns, int maxWaiting, int window) {
+        this.context = context;
+        this.reads = reads;
+        this.turns = turns;
+        this.maxRuns = maxRuns;
+        this.maxWaiting = maxWaiting;
+        this.window = window;
+    }
+
+    // --- room
+
+    /** Whether a run that has its turn may execute now. */
+    boolean hasRoom(Place place) {
+        var line = lines.isEmpty() ? null : lines.get(keyOf(place));
+        return switch (place.need) {
+            case NOTHING -> true;
+            case MEMORY -> hasMemory(place.lane);
+            case MEMORY_AND_PACE -> hasMemory(place.lane) && keepsPace(place.lane, line);
+        };
+    }
+
+    // Each shard executes one run of each rule in any case, because nothing tells it when another shard frees memory.
+    private static boolean hasMemory(Turns.OfRule rule) {
+        return rule.active == 0 || !rule.loaded.isFull();
+    }
+
+    private boolean hasMemory(Lane lane) {
+        return hasMemory(lane.rule)
+                && (lane.active == 0
+                        || (lane.activeBytes * FRACTION < lane.rule.loaded.free()
+                                && lane.active < maxRuns - turns.inMemory()));
+    }
+
+    private boolean keepsPace(Lane lane, @Nullable Line line) {
+        return (lane.paced == 0 && lane.rule.pacedLanes < window)
+                || (line == null
+                        ? lane.rule.paced < Backlog.BURST_WINDOWS * window
+                        : lane.rule.paced < window || line.overdue > 0);
+    }
+
+    /** Whether a run of this size may wait for its turn in memory. */
+    boolean mayWaitInMemory(Lane lane, long bytes) {
+        var share = lane.rule.loaded;
+        return lane.waitingBytes + bytes <= WAITING_BYTES
+                && share.used() * FRACTION < share.free()
+                && 2L * turns.inMemory() < maxRuns;
+    }
+
+    /**
+     * Says why a message from outside must be refused; null if there is room for its runs.
+     *
+     * @param isInBatch whether the other parts of its batch may be stored already. A batch asks first, so only a race gets this far.
+     */
+    @Nullable
+    String refusal(Message message, boolean isInBatch) {
+        int factor = isInBatch ? 2 : 1;
+        int extra = isInBatch ? 10_000 : 0;
+        if (turns.inMemory() - extra >= (long) factor * maxRuns) {
+            return "its shard has " + turns.inMemory() + " runs in memory (runs.in-memory-per-shard)";
+        }
+        if (turns.queued() == 0 && turns.inMemory() < maxWaiting) {
+            return null;
+        }
+        for (var listening : context.model().rulesFor(message.type())) {
+            var rule = turns.rule(context.model().firstNameOf(listening.name()));
+            var lane = rule.lanes.get(message.subject());
+            int waiting = lane == null ? 0 : lane.size - lane.active;
+            if (waiting - extra >= (long) factor * maxWaiting) {
+                return waiting + " of its runs wait for their turn (runs.waiting-per-subject)";
+            }
+            if (rule.queued.used() / factor >= rule.queued.free()
+                    && ((lane != null && lane.queued > 0) || !hasMemory(rule) || context.holds(rule.name))) {
+                return "its run would have to wait, and the node's heap has no room for a longer queue of that rule (-Xmx)";
+            }
+        }
+        return null;
+    }
+
+    // --- floods
+
+    /** Notes that a rule's work is due faster than it is done. The runs that it causes then keep the same pace. */
+    void noteFlood(String rule) {
+        floods.put(context.model().firstNameOf(rule), 0);
+    }
+
+    boolean isOfFlood(Message message) {
+        return !floods.isEmpty()
+                && message.cause() != null
+                && message.cause().rule() instanceof String rule
+                && floods.containsKey(context.model().firstNameOf(rule));
+    }
+
+    // --- moving
+
+    private static LineKey keyOf(Place place) {
+        return new LineKey(place.lane.rule.name, place.need);
+    }
+
+    /** Leaves a run in the store until it has its turn and room. */
+    void store(Place place) {
+        move(place, place.hasTurn() ? Stage.READY : Stage.STORED);
+    }
+
+    void move(Place place, Stage stage) {
+        if (place.stage == Stage.READY) {
+            lines.computeIfPresent(keyOf(place), (_, line) -> {
+                line.lanes.computeIfPresent(
+                        place.lane, (_, ready) -> ready.remove(place) && ready.isEmpty() ? null : ready);
+                return line.lanes.isEmpty() ? null : line;
+            });
+        }
+        turns.move(place, stage);
+        if (stage == Stage.READY) {
+            lines.computeIfAbsent(keyOf(place), _ -> new Line())
+                    .lanes
+                    .computeIfAbsent(place.lane, _ -> LinkedHashSet.newLinkedHashSet(1))
+                    .add(place);
+        }
+    }
+
+    /** Reads the next runs of a lane, so that a backlog is not worked off one round trip at a time. */
+    void readAhead(Place predecessor, Out out) {
+        var lane = predecessor.lane;
+        if (lane.queued == 0 || context.holds(lane.rule.name)) {
+            return;
+        }
+        for (var place : lane.order.stream()
+                .limit(READ_AHEAD)
+                .filter(one -> one.stage == Stage.STORED)
+                .toList()) {
+            long bytes = place.bytes == 0 ? predecessor.bytes : place.bytes;
+            if (bytes == 0 || !mayWaitInMemory(lane, bytes)) {
+                return;
+            }
+            read(place, Stage.AHEAD, bytes, out);
+        }
+    }
+
+    private void read(Place place, Stage stage, long bytes, Out out) {
+        move(place, Stage.KEPT);
+        place.bytes = bytes;
+        move(place, stage);
+        reads.requestToExecute(place.run, out);
+    }
+
+    /** After each command: reads the ready runs that have room. */
+    void proceed(Out out) {
+        if (!lines.isEmpty()) {
+            new LinkedHashMap<>(lines).forEach((key, line) -> {
+                if (!context.holds(key.rule())) {
+                    serve(key, line, out);
+                }
+            });
+        }
+    }
+
+    private void serve(LineKey key, Line line, Out out) {
+        if (key.need() == Need.MEMORY_AND_PACE && line.lanes.size() > window) {
+            noteFlood(key.rule());
+        }
+        for (var place = next(line); place != null; place = next(line)) {
+            line.stalled = 0;
+            line.overdue = Math.max(0, line.overdue - 1);
+            line.lanes.putLast(place.lane, Objects.requireNonNull(line.lanes.get(place.lane)));
+            read(place, Stage.GRANTED, place.bytes == 0 ? UNREAD_BYTES : place.bytes, out);
+        }
+    }
+
+    private @Nullable Place next(Line line) {
+        for (var ready : line.lanes.values()) {
+            var place = ready.getFirst();
+            if (line.stalled >= DEADLOCKED_NUDGES || hasRoom(place)) {
+                return place;
+            }
+            if (place.lane.active == 0) {
+                // It is the rule that has no room.
+                return null;
+            }
+        }
+        return null;
+    }
+
+    void nudge() {
+        floods.replaceAll((_, age) -> age + 1);
+        floods.values().removeIf(age -> age > Backlog.STALLED_NUDGES);
+        for (var line : lines.values()) {
+            if (++line.stalled >= Backlog.STALLED_NUDGES) {
+                line.overdue = window;
+            }
+        }
+    }
+
+    boolean needsNudge() {
+        return !lines.isEmpty() && lines.keySet().stream().anyMatch(key -> !context.holds(key.rule()));
+    }
+}
