@@ -1,9 +1,12 @@
 package kontor.pekko;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateId;
 import kontor.kernel.run.RunState;
@@ -22,6 +25,34 @@ class FlowClusterTest {
 
     private static int shards(PekkoNode node) {
         return node.gateway().figures().get("shards_up").intValue();
+    }
+
+    @Test
+    void aBatchIsRefusedAsAWholeOnEitherNodeWhileOneOfItsSubjectsIsBehind() {
+        try (var cluster = new LocalCluster()) {
+            cluster.maxWaiting = 2;
+            int port = FreePorts.one();
+            var first = cluster.start(port, port);
+            var second = cluster.start(FreePorts.one(), port);
+            FaultyNode.await(
+                    "both have their shards",
+                    () -> shards(first) == LocalCluster.SHARDS / 2 && shards(second) == shards(first));
+            var slow = IntStream.range(0, 20)
+                    .mapToObj(_ -> Pantry.message("awaited", "behind", 600_000))
+                    .toList();
+            first.gateway().submit(slow, Duration.ZERO).toCompletableFuture().join();
+            var batch = Stream.concat(
+                            IntStream.range(0, 30).mapToObj(i -> Pantry.message("counted", "jar-" + i, 1)),
+                            Stream.of(Pantry.message("awaited", "behind", 1)))
+                    .toList();
+
+            for (var node : List.of(first, second)) {
+                assertThatThrownBy(node.gateway().submit(batch, Duration.ZERO).toCompletableFuture()::join)
+                        .hasMessageContainingAll("'behind'", "runs.waiting-per-subject");
+            }
+            assertThat(cluster.store().memory().everyMessage())
+                    .noneMatch(message -> message.type().equals("Jar.counted"));
+        }
     }
 
     @Test

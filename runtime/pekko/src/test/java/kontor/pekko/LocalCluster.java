@@ -41,6 +41,7 @@ final class LocalCluster implements AutoCloseable {
     }
 
     final SlowConnector slow = new SlowConnector();
+    int maxWaiting = 100_000;
     private final SharedStore store = new SharedStore(MODEL, SHARDS);
     private final List<PekkoNode> nodes = new ArrayList<>();
 
@@ -55,7 +56,15 @@ final class LocalCluster implements AutoCloseable {
 
     PekkoNode start(int port, int first, int shards, Duration patience, ClusterSettings.Tls tls) {
         var settings = new NodeSettings(
-                shards, 100_000, 100, 4, Duration.ofHours(1), Duration.ofMinutes(2), Duration.ofSeconds(5), true);
+                shards,
+                100_000,
+                100,
+                4,
+                Duration.ofHours(1),
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(5),
+                true,
+                maxWaiting);
         var cluster = new ClusterSettings(
                 "127.0.0.1", port, "127.0.0.1", List.of("127.0.0.1:" + first), tls, "1.0.0", "memory", patience);
         var port0 = store.port();

@@ -28,6 +28,7 @@ import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenEach;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,21 @@ public interface ShardContract extends StoreUnderTest {
     @Test
     default void aShardWithoutRecordsIsEmpty() {
         assertThat(shard()).isEqualTo(ShardSnapshot.empty(3));
+    }
+
+    @Test
+    default void aBacklogIsRecoveredInOrderAndItsLaterRunsMayBeOnlyListed() {
+        var runs = new ArrayList<RunRecord>();
+        for (int i = 1; i <= 12; i++) {
+            var message = message("m-" + i, "x", i);
+            runs.add(run("r-" + (99 - i), 3, message, RunState.RUNNING, null));
+            accepted(i, runs.getLast(), message.as("x", Json.object().put("text", "x".repeat(20_000))));
+        }
+        var recovered = shard();
+
+        assertThat(Stream.concat(
+                        recovered.active().stream().map(one -> ListedRun.of(one.run())), recovered.listed().stream()))
+                .isEqualTo(runs.stream().map(ListedRun::of).toList());
     }
 
     @Test
