@@ -24,10 +24,11 @@ import kontor.node.restore.StoredPause;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.SealedResults;
+import kontor.store.spi.CheckpointWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cleans up a node's store once an hour, and reports what holds messages back. */
+/** Cleans up a node's store once an hour, keeps its checkpoints up, and reports what holds messages back. */
 final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KontorNode.class);
 
@@ -39,6 +40,7 @@ final class Housekeeping implements AutoCloseable {
     private final StoredPause pause;
     private final CleanUp cleanUp;
     private final NodeMeters meters;
+    private final HistoryUpkeep histories;
 
     /** Warns of what an earlier version may have deleted. */
     Housekeeping(NodeParts parts, NodeEntry entry, Duration retention, NodeMeters meters) {
@@ -49,6 +51,8 @@ final class Housekeeping implements AutoCloseable {
         this.pause = parts.pause();
         this.cleanUp = new CleanUp(store, model, Thread::startVirtualThread);
         this.meters = meters;
+        var checkpoints = new CheckpointWriter(store, () -> model.get().nouns());
+        this.histories = new HistoryUpkeep(checkpoints, parts.followsEarlierVersion());
         var before = PekkoNode.CLOCK.instant().minus(retention);
         measure(before);
         if (parts.followsEarlierVersion()) {
@@ -65,6 +69,10 @@ final class Housekeeping implements AutoCloseable {
                     .forEach(doubtful::add);
             doubtful.lines().forEach(LOG::warn);
         }
+    }
+
+    void startCheckpoints() throws InterruptedException {
+        histories.start();
     }
 
     void start() {
@@ -100,5 +108,6 @@ final class Housekeeping implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
+        histories.close();
     }
 }

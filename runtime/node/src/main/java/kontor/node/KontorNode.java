@@ -154,6 +154,8 @@ public final class KontorNode implements AutoCloseable {
                     system -> StoreExtension.get(system).install(store, PekkoNode.CLOCK));
             opened.push(pekko::close);
             awaitReady(pekko);
+            opened.push(housekeeping::close);
+            housekeeping.startCheckpoints();
             RevokedApiKeys.delete(store, deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             series.raise(deployments.live().get(), pekko.gateway(), PekkoNode.CLOCK.instant());
             var deployed = parts.webhooks().addTo(deployments.deployed());

@@ -5,19 +5,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.PastState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 
-/** Reconstructs earlier versions of entities by folding their histories. */
+/** Reconstructs earlier versions of entities from their histories. All calls block. */
 public final class EntityVersions {
     private static final int PAGE = 500;
+    private static final int FIRST_PAGE = 100;
     private final Queries store;
 
     public EntityVersions(Queries store) {
@@ -26,23 +26,20 @@ public final class EntityVersions {
 
     /** Returns the entity at a version; empty if it did not exist then. */
     public Optional<EntityState> at(NounModel noun, String id, long version) {
-        var state = fold(noun, id, event -> event.version() <= version);
+        var state = Futures.await(new PastState(store, noun, id).at(version));
         return state.exists() && state.version() == version ? Optional.of(state) : Optional.empty();
     }
 
     /** Returns the entity at an instant, including the events of that instant; empty if it did not exist then. */
     Optional<EntityState> at(NounModel noun, String id, Instant instant) {
-        var state = fold(noun, id, event -> !event.time().isAfter(instant));
+        var state = Futures.await(new PastState(store, noun, id).at(instant));
         return state.exists() ? Optional.of(state) : Optional.empty();
     }
 
     /** Returns the values that the events up to a version have written, under the names that they used, and without later defaults. */
     ObjectNode asWritten(NounModel noun, String id, long version) {
         var values = Json.object();
-        events(noun, id, 0).takeWhile(event -> event.version() <= version).forEach(event -> {
-            if (event.kind() == EntityEvent.Kind.CREATED) {
-                values.removeAll();
-            }
+        Futures.await(new PastState(store, noun, id).events(version)).forEach(event -> {
             for (var field : noun.shape().fields()) {
                 if (field.evolution().names().stream().anyMatch(event.change()::has)) {
                     values.remove(field.evolution().names());
@@ -51,21 +48,6 @@ public final class EntityVersions {
             values.setAll(event.change());
         });
         return values;
-    }
-
-    private EntityState fold(NounModel noun, String id, Predicate<EntityEvent> counts) {
-        var state = EntityState.NONE;
-        var page = page(noun, id, 0);
-        while (!page.isEmpty()) {
-            for (var event : page) {
-                if (!counts.test(event)) {
-                    return state;
-                }
-                state = Entities.evolve(noun, state, event);
-            }
-            page = page(noun, id, page.getLast().version());
-        }
-        return state;
     }
 
     /** Passes every event after a version to the consumer, in order, with one page in memory at a time. */
@@ -80,7 +62,8 @@ public final class EntityVersions {
     /** Returns the events after a version, in order. A page is read when it is needed. */
     Stream<EntityEvent> events(NounModel noun, String id, long after) {
         return Stream.iterate(
-                        page(noun, id, after),
+                        // Most callers need only the first few.
+                        Futures.await(store.history(noun.name(), id, after, FIRST_PAGE)),
                         page -> !page.isEmpty(),
                         page -> page(noun, id, page.getLast().version()))
                 .flatMap(List::stream);

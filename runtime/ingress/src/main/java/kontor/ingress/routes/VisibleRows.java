@@ -182,8 +182,7 @@ public final class VisibleRows {
         var events = scope.past().of(id, now).isEmpty()
                 ? Futures.await(store.history(stored.name(), id, now.version() - 1, 1)).stream()
                 : checkpoints.events(stored, id, now, after);
-        return events.takeWhile(event -> event.version() <= now.version())
-                .gather(Gatherer.<EntityEvent, EntityEvent>ofSequential((_, event, downstream) ->
+        return events.gather(Gatherer.<EntityEvent, EntityEvent>ofSequential((_, event, downstream) ->
                         history.next(event).map(downstream::push).orElse(true)))
                 .filter(event -> event.version() > after);
     }

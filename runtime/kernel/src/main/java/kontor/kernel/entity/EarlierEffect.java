@@ -13,8 +13,6 @@ import kontor.sdk.spi.Code;
 
 /** Finds out from an entity's history whether a retried step has taken effect, and what its answer was. */
 final class EarlierEffect {
-    private static final int PAGE = 1_000;
-
     private EarlierEffect() {}
 
     /**
@@ -31,21 +29,10 @@ final class EarlierEffect {
                     if (event.version() == state.version() && event.key().equals(request.key())) {
                         return CompletableFuture.completedStage(Optional.of(EntityWrites.done(state)));
                     }
-                    return replay(store, request, EntityState.NONE, event.version() - 1)
+                    return new PastState(store, request.noun(), request.id())
+                            .at(event.version() - 1)
                             .thenApply(before -> Optional.of(answer(request, before, event)));
                 });
-    }
-
-    private static CompletionStage<EntityState> replay(
-            Store store, EntityRequest request, EntityState from, long version) {
-        if (from.version() >= version) {
-            return CompletableFuture.completedStage(from);
-        }
-        return store.history(request.noun().name(), request.id(), from.version(), (int)
-                        Math.min(PAGE, version - from.version()))
-                .thenCompose(events -> events.isEmpty()
-                        ? CompletableFuture.completedStage(from)
-                        : replay(store, request, Entities.fold(request.noun(), from, events), version));
     }
 
     private static EntityAnswer answer(EntityRequest request, EntityState before, EntityEvent event) {

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.HistorySource;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Counted;
@@ -32,7 +33,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The read-only part of the {@link Store}. It shows only durable data. */
-public interface Queries {
+public interface Queries extends HistorySource {
     /** Returns the number of open runs by rule. */
     CompletionStage<Map<String, Long>> openRuns();
 
@@ -48,6 +49,7 @@ public interface Queries {
     }
 
     /** Events of an entity with a version above {@code after}, in order. */
+    @Override
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
 
     /** Rows that match, ordered by the sorts and then by id; deleted entities are not rows. */

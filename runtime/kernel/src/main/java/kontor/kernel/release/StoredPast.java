@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import kontor.kernel.backend.Parallel;
-import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.PastState;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store;
@@ -159,17 +159,7 @@ public record StoredPast(Store store, Model model, InstantSource clock, int shar
         if (at == null || present.updatedAt() == null || present.updatedAt().isBefore(at)) {
             return present;
         }
-        var state = EntityState.NONE;
-        while (true) {
-            var events = history(noun.name(), id, state.version());
-            var earlier = events.stream()
-                    .takeWhile(event -> event.time().isBefore(at))
-                    .toList();
-            state = Entities.fold(noun, state, earlier);
-            if (earlier.isEmpty() || earlier.size() < events.size()) {
-                return state;
-            }
-        }
+        return await(new PastState(store, noun, id).at(at.minusNanos(1)));
     }
 
     @Override

@@ -16,6 +16,7 @@ import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.journal.PlainJournalContract;
 import kontor.store.journal.ReadJournalContract;
+import kontor.store.personal.CheckpointContract;
 import kontor.store.personal.PersonalContract;
 import kontor.testkit.contract.HistoryContract;
 import kontor.testkit.contract.StoreContract;
@@ -105,6 +106,14 @@ public abstract class NodeStoreContract {
         @Override
         protected JournalStore empty() {
             return NodeStoreContract.this.empty(List.of(StoreFixtures.THING), StoreFixtures.SHARDS);
+        }
+    }
+
+    @Nested
+    final class Checkpoints extends CheckpointContract {
+        @Override
+        protected JournalStore empty() {
+            return NodeStoreContract.this.empty(List.of(), StoreFixtures.SHARDS);
         }
     }
 

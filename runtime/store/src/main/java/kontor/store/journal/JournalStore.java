@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
@@ -137,6 +138,10 @@ public interface JournalStore extends Store, AutoCloseable {
     private static KontorException unable(String task) {
         return new KontorException(Code.NOT_SUPPORTED, "this store cannot " + task);
     }
+
+    /** Sets the listener for entities whose histories may lack a checkpoint. It must not block. */
+    @ApiStatus.Internal
+    default void onCheckpointDue(Consumer<EntityId> listener) {}
 
     /** Returns the shards that have written a record. */
     CompletionStage<List<Integer>> shards();

@@ -38,6 +38,7 @@ public enum JournalName {
 
     BACKUP_BOARD("kontor|cut", Scope.STORE),
     DATABASE_PAGES("kontor|sql-pages", Scope.STORE),
+    HISTORY("kontor|history", Scope.STORE),
     MOVE("kontor|move", Scope.STORE),
     NODES("kontor|nodes", Scope.STORE);
 

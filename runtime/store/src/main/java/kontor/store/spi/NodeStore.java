@@ -5,9 +5,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import kontor.kernel.backend.BackendStore;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.HistoryCheckpoint;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Write;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -16,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's whole store. A subclass gives its {@link #backend} and its {@link #documents}, and closes them. */
 public abstract class NodeStore extends BackendStore implements JournalStore {
+    private volatile Consumer<EntityId> checkpointDue = _ -> {};
+
     /** Returns the port of the rows that belong to no shard. */
     protected abstract Documents documents();
 
@@ -36,6 +45,44 @@ public abstract class NodeStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<List<EntityId>> entities(@Nullable EntityId after, int limit) {
         return entities(after == null ? "" : after.noun(), after == null ? null : after.id(), limit, EntityId::new);
+    }
+
+    @Override
+    public CompletionStage<HistoryCheckpoint> checkpoint(NounModel noun, String id, long version) {
+        return new StoredCheckpoints(plain(), noun, id).last(version).thenApply(found -> {
+            if (version - found.version() >= HistoryCheckpoint.INTERVAL) {
+                checkpointDue.accept(new EntityId(noun.name(), id));
+            }
+            return found;
+        });
+    }
+
+    @Override
+    public void onCheckpointDue(Consumer<EntityId> listener) {
+        checkpointDue = listener;
+        if (forPeople() instanceof NodeStore view) {
+            view.checkpointDue = listener;
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> write(Write write) {
+        var written = super.write(write);
+        if (write instanceof Stored stored) {
+            return notingCheckpoint(stored, written);
+        }
+        for (var event : ((ShardRecord) write).events()) {
+            if (event instanceof ShardEvent.EntityWritten(var stored)) {
+                written = notingCheckpoint(stored, written);
+            }
+        }
+        return written;
+    }
+
+    private CompletionStage<Void> notingCheckpoint(Stored stored, CompletionStage<Void> written) {
+        return stored.event().version() % HistoryCheckpoint.INTERVAL == 0
+                ? written.thenRun(() -> checkpointDue.accept(new EntityId(stored.noun(), stored.id())))
+                : written;
     }
 
     /** Refused with KON-3006, unless a subclass can copy itself. */

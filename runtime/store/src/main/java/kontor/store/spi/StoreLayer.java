@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
+import kontor.kernel.entity.HistoryCheckpoint;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -104,6 +106,16 @@ public abstract class StoreLayer implements JournalStore {
     @Override
     public CompletionStage<List<ScheduleRow>> schedules() {
         return inner.schedules();
+    }
+
+    @Override
+    public CompletionStage<HistoryCheckpoint> checkpoint(NounModel noun, String id, long version) {
+        return inner.checkpoint(noun, id, version);
+    }
+
+    @Override
+    public void onCheckpointDue(Consumer<EntityId> listener) {
+        inner.onCheckpointDue(listener);
     }
 
     @Override

@@ -1,0 +1,19 @@
+package kontor.kernel.entity;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import kontor.kernel.model.NounModel;
+import org.jetbrains.annotations.ApiStatus;
+
+/** The reads of a store from which earlier states are made. */
+@ApiStatus.Internal
+public interface HistorySource {
+    /** Returns a page of the events with a version above {@code after}, in order. */
+    CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
+
+    /** Returns an entity's last checkpoint up to a version, or {@link HistoryCheckpoint#START} if the store has none. */
+    default CompletionStage<HistoryCheckpoint> checkpoint(NounModel noun, String id, long version) {
+        return CompletableFuture.completedStage(HistoryCheckpoint.START);
+    }
+}
