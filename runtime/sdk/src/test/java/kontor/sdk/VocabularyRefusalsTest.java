@@ -96,6 +96,19 @@ class VocabularyRefusalsTest {
     }
 
     @Test
+    void anIndexOverFieldsThatCannotHaveOne() {
+        for (var name : new String[] {"tenent", "tags", "mail", "tenant"}) {
+            refused(
+                    """
+                    @Noun @kontor.sdk.IndexedBy({"tenant", "createdAt"}) @kontor.sdk.IndexedBy({"tenant", "%s"})
+                    public record Account(String id, String tenant, java.util.List<String> tags, @kontor.sdk.Personal String mail) {}""".formatted(name),
+                    "KON-1177 Account cannot be @IndexedBy [tenant, " + name
+                            + "]; name one to 4 different fields of [tenant, createdAt, updatedAt]."
+                            + " An index holds only single values of an entity that are not @Personal");
+        }
+    }
+
+    @Test
     void aWireNameWithOtherCharacters() {
         refused(
                 "@Noun(name = \"My account\") public record Account(String id) {}",

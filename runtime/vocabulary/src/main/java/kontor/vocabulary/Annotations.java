@@ -32,6 +32,19 @@ final class Annotations {
         return Optional.empty();
     }
 
+    /** Returns each use of a repeatable annotation. */
+    List<AnnotationMirror> repeated(Element element, String annotation, String container) {
+        var all = new ArrayList<>(of(element, annotation).stream().toList());
+        if (of(element, container).map(mirror -> value(mirror, "value")).orElse("") instanceof List<?> list) {
+            for (var one : list) {
+                if (one instanceof AnnotationValue entry && entry.getValue() instanceof AnnotationMirror mirror) {
+                    all.add(mirror);
+                }
+            }
+        }
+        return all;
+    }
+
     boolean has(Element element, String annotation) {
         return of(element, annotation).isPresent();
     }

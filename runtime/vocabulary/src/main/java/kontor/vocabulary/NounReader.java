@@ -36,6 +36,7 @@ final class NounReader {
         checkShape(noun);
         checkWireName(noun);
         components.check(noun);
+        new IndexCheck(annotations, diagnostics).check(noun);
         var declared = verbs.read(noun, kind);
         var fields = kind == NounDeclaration.Kind.ENTITY ? fields(noun) : payloads.read(noun, declared);
         return new NounDeclaration(noun, annotations.wireName(noun), kind, fields, declared, docs.firstSentence(noun));

@@ -8,6 +8,8 @@ final class Sdk {
     static final String NOUN = "kontor.sdk.Noun";
     static final String VERB = "kontor.sdk.Verb";
     static final String SUBJECT = "kontor.sdk.Subject";
+    static final String INDEXED_BY = "kontor.sdk.IndexedBy";
+    static final String PERSONAL = "kontor.sdk.Personal";
     static final String VOCABULARY = "kontor.sdk.Vocabulary";
     static final String BUSINESS = "kontor.sdk.Business";
     static final String BUILTIN = "kontor.sdk.builtin";

@@ -81,7 +81,7 @@ public final class Meaning {
                 || (shape instanceof Shape.ListOf list && list.element() instanceof Shape.Text);
     }
 
-    private static boolean isScalar(Shape shape) {
+    static boolean isScalar(Shape shape) {
         return switch (shape) {
             case Shape.Text _, Shape.Whole _, Shape.Decimal _, Shape.Floating _, Shape.Time _, Shape.Choice _ -> true;
             case Shape.Bool _, Shape.ListOf _, Shape.MapOf _, Shape.Struct _, Shape.Any _ -> false;

@@ -148,6 +148,7 @@ public final class ModelBuilder {
         var annotation = noun.type().getAnnotation(kontor.sdk.Noun.class);
         var model = new NounModel(
                 noun.name(), noun, Shapes.struct(noun.type()), annotation != null && annotation.fact(), origin);
+        DeclaredIndexes.check(model);
         lineage = lineage.with(Lineage.ofNoun(Shapes.names(noun.type(), noun.name()), model.shape()));
         var other = nouns.put(noun.name(), model);
         if (other != null && other.noun().type() != noun.type()) {

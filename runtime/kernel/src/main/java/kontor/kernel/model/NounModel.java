@@ -1,8 +1,11 @@
 package kontor.kernel.model;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.sdk.IndexedBy;
 import kontor.sdk.words.Noun;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,5 +49,20 @@ public record NounModel(
     /** The record's fields without the id. */
     public List<FieldShape> fields() {
         return shape.fields().subList(1, shape.fields().size());
+    }
+
+    /** Returns the fields of each {@link IndexedBy}, unless this view of the noun lacks one of them. */
+    @ApiStatus.Internal
+    public List<List<String>> indexedBy() {
+        return Stream.of(shape.type().getAnnotationsByType(IndexedBy.class))
+                .map(index -> List.of(index.value()))
+                .filter(fields -> fields.stream().allMatch(field -> field(field) != null))
+                .toList();
+    }
+
+    /** Whether a field is {@code @Indexed} or the first of an {@link IndexedBy}, so that every store finds rows by it. */
+    @ApiStatus.Internal
+    public boolean leadsIndex(FieldShape field) {
+        return field.indexed() || indexedBy().stream().anyMatch(fields -> fields.indexOf(field.name()) == 0);
     }
 }

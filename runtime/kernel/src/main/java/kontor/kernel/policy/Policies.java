@@ -179,7 +179,7 @@ public final class Policies {
     private boolean isIndexed(NounModel noun, ClaimedField claimed) {
         var field = noun.shape().field(claimed.path());
         return claimed.path().equals("id")
-                || (field != null && field.indexed() && !claimed.isList() && !isPersonal(noun, claimed));
+                || (field != null && noun.leadsIndex(field) && !claimed.isList() && !isPersonal(noun, claimed));
     }
 
     private boolean isPersonal(NounModel noun, ClaimedField field) {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Currency;
 import kontor.sdk.Indexed;
+import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param link the {@link CheckoutLink} through which the customer was asked to pay
  */
 @Noun(verbs = {"succeeded", "failed", "pending"})
+@IndexedBy("intent")
 public record Payment(
         String id,
         @Indexed String account,

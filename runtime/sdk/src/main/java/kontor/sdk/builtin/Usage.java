@@ -2,6 +2,7 @@ package kontor.sdk.builtin;
 
 import java.time.Instant;
 import kontor.sdk.Indexed;
+import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
 import kontor.sdk.Verb;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param units the number of units used
  */
 @Noun(fact = true)
+@IndexedBy({"account", "timestamp"})
 public record Usage(
         String id,
         @Indexed String account,

@@ -27,7 +27,7 @@ import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.TableChange;
 import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.ReaderPool;
-import kontor.store.embedded.query.SqliteDialect;
+import kontor.store.embedded.query.SqliteIndexedTable;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.EmbeddingIndex;
@@ -148,7 +148,7 @@ final class SqliteEntities implements EntityRows {
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
         var table = nouns.get(noun);
-        return listReaders.read(db -> EntityQueries.count(db, table, where));
+        return listReaders.readInTransaction(db -> EntityQueries.count(db, table, where));
     }
 
     @Override
@@ -169,8 +169,8 @@ final class SqliteEntities implements EntityRows {
             Function<FieldQuery, Sql> form,
             ObjLongConsumer<List<JsonNode>> rows) {
         return listReaders
-                .read(db -> {
-                    var query = new FieldQuery(new SqliteDialect(db, table), where, paths);
+                .readInTransaction(db -> {
+                    var query = new FieldQuery(SqliteIndexedTable.narrowed(db, table, where), where, paths);
                     var sql = form.apply(query);
                     db.forEachRow(sql.text(), row -> rows.accept(query.fields(row), row.getLong(1)), sql.values());
                     return query;

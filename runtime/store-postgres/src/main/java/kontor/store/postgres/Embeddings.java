@@ -83,7 +83,7 @@ final class Embeddings {
                 Sql.of(
                         "SELECT id, vector FROM {schema}.vector WHERE noun = " + table.number()
                                 + " AND length(vector) = " + vector.length * Float.BYTES + " AND id IN (SELECT id",
-                        WhereSql.from(new PostgresDialect(table), where),
+                        WhereSql.from(PostgresIndexedTable.narrowed(session, table, where), where),
                         ")"),
                 PER_FETCH,
                 row -> {

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import kontor.kernel.backend.Columns;
+import kontor.kernel.backend.Cursors;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
+import kontor.kernel.where.RowOrder;
 import kontor.store.sql.DecimalKey;
 import kontor.store.sql.Dialect;
 import kontor.store.sql.StoredNumbers;
@@ -108,6 +110,21 @@ record FieldColumn(String field, String storedField, Shape shape, Kind kind, Str
             case TIME, INSTANT -> Objects.toString(Times.key(value, ((Shape.Time) shape).type()), null);
             case JSON -> value.isNull() ? null : JsonKeys.document(shape, value);
         };
+    }
+
+    // A key that was read from a row or a cursor is the server's text of it.
+    @Override
+    public int compare(Object a, Object b) {
+        try {
+            return switch (kind) {
+                case WHOLE, TIME, INSTANT -> new BigDecimal(a.toString()).compareTo(new BigDecimal(b.toString()));
+                case BOOL ->
+                    Boolean.compare(a.toString().startsWith("t"), b.toString().startsWith("t"));
+                case TEXT, DECIMAL, JSON -> RowOrder.compareIds(Texts.escape(a.toString()), Texts.escape(b.toString()));
+            };
+        } catch (NumberFormatException _) {
+            throw Cursors.foreign();
+        }
     }
 
     /** Returns a stored value as JSON, with the node types that a parser would produce. */

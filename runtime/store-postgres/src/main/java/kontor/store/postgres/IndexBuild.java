@@ -25,6 +25,7 @@ final class IndexBuild implements AutoCloseable {
     private static final Duration GLANCE = Duration.ofMillis(10);
     private static final Duration LONG_PAUSE = Duration.ofMinutes(5);
     private static final int QUICK_ATTEMPTS = 3;
+    private static final int POLLS_PER_REPORT = 10;
 
     private static final String NO_TIMEOUTS = "SELECT set_config(name, '0', false) FROM pg_settings"
             + " WHERE name IN ('statement_timeout', 'lock_timeout', 'transaction_timeout')";
@@ -38,6 +39,7 @@ final class IndexBuild implements AutoCloseable {
             Thread.ofPlatform().daemon().name("kontor-postgres-indexes").unstarted(this::run);
     private volatile boolean isClosed;
     private @Nullable Statement own;
+    private int polls;
 
     IndexBuild(Database database, Indexes indexes) {
         this.database = database;
@@ -79,6 +81,9 @@ final class IndexBuild implements AutoCloseable {
                     "{} an index is waiting for older transactions, such as a report or a dump, which pg_stat_activity shows."
                             + " The release runs without it until they end",
                     Code.INDEX_INCOMPLETE);
+        }
+        if (activity == Activity.WORKING && ++polls % POLLS_PER_REPORT == 0) {
+            database.read(Indexes::progress).forEach(index -> LOG.info("building the index {}", index));
         }
         if (own == null || !own.ended().isDone()) {
             LockSupport.parkNanos(POLL.toNanos());

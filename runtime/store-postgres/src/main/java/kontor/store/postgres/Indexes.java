@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kontor.store.spi.Diagnosis;
 
-/** Compares the indexes that some tables have with those of their nouns' {@code @Indexed} fields, and with each {@link AddedIndex}. */
+/** Compares the indexes that some tables have with each {@link NounIndex} and {@link AddedIndex}. */
 final class Indexes {
     /** Whether a session is changing the indexes. */
     enum Activity {
@@ -60,16 +60,11 @@ final class Indexes {
         }
     }
 
-    // Lists are ordered by id last. Without the id in the index, each page would sort all rows that have the value.
     private static Map<String, String> definitions(NounTable table) {
         var definitions = new LinkedHashMap<String, String>();
-        for (var column : table.indexed()) {
-            var name = "by" + table.number() + "_" + column.name();
-            definitions.put(
-                    name,
-                    ViewChange.quoted(name) + " ON " + table.relation() + "((" + PostgresDialect.indexed(column)
-                            + ") NULLS FIRST, id)");
-        }
+        NounIndex.of(table).stream()
+                .filter(one -> !one.index().isPermanent())
+                .forEach(one -> definitions.put(one.name(), one.definition()));
         return definitions;
     }
 
@@ -89,7 +84,7 @@ final class Indexes {
                         FROM pg_index JOIN pg_class i ON i.oid = indexrelid JOIN pg_class t ON t.oid = indrelid
                         WHERE t.relnamespace = '{schema}'::regnamespace AND t.relname = ANY(?::text[])
                           AND (i.relname = ANY(?::text[])
-                            OR starts_with(i.relname, 'by' || substring(t.relname FROM '[0-9]+') || '_'))""",
+                            OR i.relname ~ ('^(by|ix)' || substring(t.relname FROM '[0-9]+') || '_'))""",
                         row -> Map.entry(row.getString(1), row.getBoolean(2)),
                         tableNames(),
                         wanted.keySet().toArray(String[]::new))
@@ -131,6 +126,14 @@ final class Indexes {
     static Activity underWay(Session session, String... tables) throws SQLException {
         var heldUp = session.query(UNDER_WAY, row -> row.getBoolean(1), label(session), tables);
         return heldUp.isEmpty() ? Activity.NONE : heldUp.contains(true) ? Activity.HELD_UP : Activity.WORKING;
+    }
+
+    /** Describes how far the server has got with each index that it is building. */
+    static List<String> progress(Session session) throws SQLException {
+        return session.query("""
+                SELECT format('%s (%s: %s of %s)', relname, phase, greatest(blocks_done, tuples_done), greatest(blocks_total, tuples_total))
+                FROM pg_stat_progress_create_index JOIN pg_class i ON i.oid = index_relid
+                WHERE datname = current_database() AND relnamespace = '{schema}'::regnamespace""", row -> row.getString(1));
     }
 
     /** Names the indexes that cannot be used yet to {@code ./kontor doctor}. */

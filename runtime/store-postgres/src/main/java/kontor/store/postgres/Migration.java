@@ -59,8 +59,7 @@ final class Migration {
         return plain.substring(0, Math.min(plain.length(), MAX_NAME));
     }
 
-    // Half-empty pages would be wasted on facts. Elsewhere the room lets an update stay on its page, and out of the
-    // indexes.
+    // Half-empty pages would be wasted on facts. Elsewhere the room lets an update stay on its page.
     private NounTable create() throws SQLException {
         int number = session.first("SELECT coalesce(max(noun), 0) + 1 FROM {schema}.noun", row -> row.getInt(1))
                 .orElseThrow();

@@ -15,29 +15,43 @@ import kontor.store.sql.Dialect.Selected;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
-/** A noun's table in PostgreSQL. Keys are bound as text without a type, and all text has the collation "C". */
-record PostgresDialect(NounTable of) implements Dialect {
-    /** An entry of an index holds 2,700 bytes, so a text is indexed by this many of its first characters. */
-    private static final int INDEXED_LENGTH = 250;
+/**
+ * A noun's table in PostgreSQL. Keys are bound as text without a type, and all text has the collation "C".
+ *
+ * @param inIndex the columns that are compared as an index holds them
+ * @param length how many characters of a text that index holds
+ */
+record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql source) implements Dialect {
+    /** An entry of an index holds 2,700 bytes, so its texts share this many of their first characters. */
+    static final int INDEXED_LENGTH = 250;
 
-    /** Returns the expression by which a column is indexed. */
-    static String indexed(FieldColumn column) {
-        return column.comparableType().equals("text") ? prefix(column.comparable()) : column.comparable();
+    PostgresDialect(NounTable of) {
+        this(of, of.indexed(), INDEXED_LENGTH);
     }
 
-    private static String prefix(String expression) {
-        return "left(" + expression + ", " + INDEXED_LENGTH + ")";
+    PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length) {
+        this(of, inIndex, length, Sql.of(of.relation()));
+    }
+
+    /** Returns the expression by which a column is indexed. */
+    String indexed(String column) {
+        return hasPrefixIndex(column) ? prefix(column) : column;
+    }
+
+    private String prefix(String expression) {
+        return "left(" + expression + ", " + length + ")";
     }
 
     private boolean hasPrefixIndex(String expression) {
-        return of.indexed().stream()
+        return inIndex.stream()
                 .anyMatch(column -> column.comparable().equals(expression)
-                        && !indexed(column).equals(expression));
+                        && column.comparableType().equals("text"));
     }
 
     // A text's beginning compares with a shorter key as the whole text does.
-    private static boolean isShort(Object key) {
-        return Texts.escape(key.toString()).length() < INDEXED_LENGTH;
+    @Override
+    public boolean isIndexedWhole(Object key) {
+        return Texts.escape(key.toString()).length() < length;
     }
 
     @Override
@@ -63,7 +77,7 @@ record PostgresDialect(NounTable of) implements Dialect {
             return exact;
         }
         var prefix = prefix(expression.text());
-        if (isShort(key)) {
+        if (isIndexedWhole(key)) {
             return Sql.of(prefix, sign, Sql.value(key));
         }
         var inclusive = sign.contains("=") ? sign : sign.stripTrailing() + "= ";
@@ -72,9 +86,20 @@ record PostgresDialect(NounTable of) implements Dialect {
 
     @Override
     public Sql in(String column, List<Object> keys) {
-        var isIndexed = hasPrefixIndex(column) && keys.stream().allMatch(PostgresDialect::isShort);
-        var type = of.comparableType(column);
-        return Sql.of(isIndexed ? prefix(column) : column, " = ANY(", texts(keys), "::" + type + "[])");
+        var among = Sql.of(" = ANY(", texts(keys), "::" + of.comparableType(column) + "[])");
+        if (!hasPrefixIndex(column) || keys.stream().allMatch(this::isIndexedWhole)) {
+            return Sql.of(indexed(column), among);
+        }
+        // The cast cuts each key to the length of the index.
+        return Sql.of(
+                "(",
+                prefix(column),
+                " = ANY(",
+                texts(keys),
+                "::varchar(" + length + ")[]::text[]) AND ",
+                column,
+                among,
+                ")");
     }
 
     private static Sql texts(List<?> keys) {
@@ -99,7 +124,7 @@ record PostgresDialect(NounTable of) implements Dialect {
     @Override
     public Sql is(Sql expression, @Nullable Object key, boolean same) {
         var is = key == null
-                ? Sql.of(expression, " IS NULL")
+                ? new Sql(indexed(expression.text()) + " IS NULL", expression.values())
                 : Sql.of(expression, " IS NOT NULL AND ", compared(expression, " = ", key));
         return Sql.of(same ? "(" : "NOT (", is, ")");
     }

@@ -146,7 +146,7 @@ final class PostgresEntities implements EntityRows {
                 row -> Map.entry(Session.text(row, 1), Times.instant(row.getBigDecimal(2))));
     }
 
-    // An index of the times would make every update write all indexes of its row.
+    // The index of these times lacks deleted rows.
     @Override
     public CompletionStage<List<String>> idsWrittenSince(
             String noun, Instant since, @Nullable String after, int limit) {
@@ -164,28 +164,42 @@ final class PostgresEntities implements EntityRows {
 
     @Override
     public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
-        var query = new FieldQuery(new PostgresDialect(nouns.get(noun)), where, paths);
-        return scan(query, query.rows(), (fields, _) -> values.accept(fields));
+        return scan(nouns.get(noun), where, paths, FieldQuery::rows, (fields, _) -> values.accept(fields));
     }
 
     @Override
     public CompletionStage<Void> countBy(String noun, Filter where, String path, ObjLongConsumer<JsonNode> counts) {
-        var query = new FieldQuery(new PostgresDialect(nouns.get(noun)), where, List.of(path));
-        return scan(query, query.counts(), (fields, count) -> counts.accept(fields.getFirst(), count));
+        return scan(
+                nouns.get(noun),
+                where,
+                List.of(path),
+                FieldQuery::counts,
+                (fields, count) -> counts.accept(fields.getFirst(), count));
     }
 
-    private CompletionStage<Void> scan(FieldQuery query, Sql sql, ObjLongConsumer<List<JsonNode>> rows) {
-        return slowReads.scan(session -> session.stream(sql, PER_FETCH, row -> {
-            rows.accept(query.fields(row), row.getLong(1));
-            return true;
-        }));
+    private CompletionStage<Void> scan(
+            NounTable table,
+            Filter where,
+            List<String> paths,
+            Function<FieldQuery, Sql> form,
+            ObjLongConsumer<List<JsonNode>> rows) {
+        return slowReads.scan(session -> {
+            var query = new FieldQuery(PostgresIndexedTable.narrowed(session, table, where), where, paths);
+            session.stream(form.apply(query), PER_FETCH, row -> {
+                rows.accept(query.fields(row), row.getLong(1));
+                return true;
+            });
+        });
     }
 
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
-        var sql = Sql.of("SELECT count(*)", WhereSql.from(new PostgresDialect(nouns.get(noun)), where));
-        return slowReads.snapshot(
-                session -> session.query(sql, row -> row.getLong(1)).getFirst());
+        var table = nouns.get(noun);
+        return slowReads.snapshot(session -> {
+            var rows = WhereSql.from(PostgresIndexedTable.narrowed(session, table, where), where);
+            return session.query(Sql.of("SELECT count(*)", rows), row -> row.getLong(1))
+                    .getFirst();
+        });
     }
 
     // It takes no row that a writer has, so the two cannot wait for each other. Those rows are then folded again under

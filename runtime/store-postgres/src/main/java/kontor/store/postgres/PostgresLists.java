@@ -1,6 +1,7 @@
 package kontor.store.postgres;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder.Place;
 import kontor.sdk.words.Sort;
+import kontor.store.sql.PageSearch;
 import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
@@ -129,9 +131,8 @@ final class PostgresLists implements ListRows {
     public CompletionStage<Void> rows(
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page) {
         var table = nouns.get(noun);
-        var sql = RowQuery.keys(new PostgresDialect(table), where, sort, after, page.most());
         return slowReads.scan(session -> {
-            var places = places(session, sql, sort.size(), after != null);
+            var places = places(session, table, where, sort, after, page.most());
             for (int from = 0; from < places.size(); ) {
                 var some = places.subList(from, Math.min(places.size(), from + page.room()));
                 var rows = table.entities(session, some.stream().map(Place::id).toList());
@@ -145,27 +146,42 @@ final class PostgresLists implements ListRows {
         });
     }
 
-    private static List<Place> places(Session session, Sql sql, int sorts, boolean hasCursor) throws SQLException {
+    private static List<Place> places(
+            Session session, NounTable table, Filter where, List<Sort<?>> sort, @Nullable Place after, int limit)
+            throws SQLException {
         try {
-            return session.query(sql, row -> {
-                var keys = new ArrayList<@Nullable Object>();
-                for (int i = 0; i < sorts; i++) {
-                    keys.add(row.getString(3 + i) == null ? null : Session.text(row, 3 + i));
-                }
-                return RowQuery.place(keys, Session.text(row, 2));
-            });
+            return PageSearch.page(
+                    new PostgresIndexedTable(session, table),
+                    where,
+                    sort,
+                    after,
+                    limit,
+                    sql -> session.query(sql, row -> place(row, sort.size())));
         } catch (SQLException e) {
-            if (hasCursor && Failures.isMistyped(e)) {
+            if (after != null && Failures.isMistyped(e)) {
                 throw Cursors.foreign();
             }
             throw e;
         }
     }
 
+    private static Place place(ResultSet row, int sorts) throws SQLException {
+        var keys = new ArrayList<@Nullable Object>();
+        for (int i = 0; i < sorts; i++) {
+            keys.add(row.getString(3 + i) == null ? null : Session.text(row, 3 + i));
+        }
+        return RowQuery.place(keys, Session.text(row, 2));
+    }
+
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
-        var sql = RowQuery.ids(new PostgresDialect(nouns.get(noun)), where, after, limit);
-        return reads.snapshot(session -> session.query(sql, row -> Session.text(row, 1)));
+        var table = nouns.get(noun);
+        return reads.snapshot(session -> PageSearch.byId(
+                new PostgresIndexedTable(session, table),
+                where,
+                after,
+                limit,
+                sql -> session.query(sql, row -> Session.text(row, 2))));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.RowOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,18 @@ public interface Dialect {
         /** Returns the key of a value, or null if no row can have the value. The key of a whole number is that number. */
         @Nullable
         Object key(JsonNode value);
+
+        /** Compares two keys as the database does. By default numbers come first, and texts follow by their code points. */
+        default int compare(Object a, Object b) {
+            if (a instanceof Number x && b instanceof Number y) {
+                return x instanceof Double || y instanceof Double
+                        ? Double.compare(x.doubleValue(), y.doubleValue())
+                        : Long.compare(x.longValue(), y.longValue());
+            }
+            return a instanceof String x && b instanceof String y
+                    ? RowOrder.compareIds(x, y)
+                    : Boolean.compare(a instanceof String, b instanceof String);
+        }
     }
 
     /**
@@ -37,6 +50,16 @@ public interface Dialect {
 
     /** Returns the table's quoted name. */
     String table();
+
+    /** Returns what a query selects from: the table, or the candidates that a {@link RowSearch} has chosen. */
+    default Sql source() {
+        return Sql.of(table());
+    }
+
+    /** Whether an index holds all of a key, and not just its beginning. */
+    default boolean isIndexedWhole(Object key) {
+        return true;
+    }
 
     /** Returns the expression for a row's number, or any constant if rows are found by their ids. */
     String rowNumber();
@@ -77,11 +100,4 @@ public interface Dialect {
 
     /** Returns an expression's part of {@code ORDER BY}, in which NULL is smaller than any key. */
     Sql order(Sql expression, boolean descending);
-
-    /** Returns the disjunction of some narrow ranges of one column, in a form that uses its index. */
-    default Sql anyRange(List<Sql> ranges) {
-        return ranges.stream()
-                .reduce((one, other) -> Sql.of(one, " OR ", other))
-                .orElseThrow();
-    }
 }

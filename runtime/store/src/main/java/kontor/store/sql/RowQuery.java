@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queries for pages of sorted rows. A missing value is smaller than any other, in both directions, and ties are ordered by id. A
- * page begins after the keys of the previous page's last row, so that later pages cost no more than the first.
+ * page begins after the keys of the previous page's last row, and {@link PageSearch} finds its candidates.
  */
 public final class RowQuery {
     private RowQuery() {}
@@ -39,7 +39,6 @@ public final class RowQuery {
                 where = Sql.of(
                         where,
                         " AND ",
-                        key == null || sort.descending() ? Sql.of() : seek(dialect, expression, key),
                         "(",
                         beyond(dialect, expression, key, sort.descending()),
                         " OR (",
@@ -52,7 +51,12 @@ public final class RowQuery {
         return Sql.of(select, where, order, "id LIMIT " + limit);
     }
 
-    /** Selects the ids of the first rows after an id. */
+    /**
+     * Selects the ids of the first rows after an id.
+     *
+     * @deprecated use {@link PageSearch#byId}
+     */
+    @Deprecated
     public static Sql ids(Dialect dialect, Filter filter, @Nullable String after, int limit) {
         return Sql.of(
                 "SELECT id",
@@ -64,11 +68,6 @@ public final class RowQuery {
 
     private static Sql afterId(Dialect dialect, String id) {
         return Sql.of(" AND id > ", Sql.value(WhereSql.text(Objects.requireNonNull(dialect.column("id")), id)));
-    }
-
-    // Repeats the lower bound in a form that an index can seek to.
-    private static Sql seek(Dialect dialect, Sql expression, Object key) {
-        return Sql.of(dialect.compared(expression, " >= ", key), " AND ");
     }
 
     private static Sql beyond(Dialect dialect, Sql expression, @Nullable Object key, boolean descending) {
@@ -88,7 +87,7 @@ public final class RowQuery {
         return new Place(json, id);
     }
 
-    private static @Nullable Object key(JsonNode json) {
+    static @Nullable Object key(JsonNode json) {
         if (!json.isArray()) {
             return json.isNumber() ? (Object) json.longValue() : json.textValue();
         }

@@ -3,6 +3,7 @@ package kontor.store.sql;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,14 @@ public record Sql(String text, List<@Nullable Object> values) {
             }
         }
         return new Sql(text.toString(), values);
+    }
+
+    /** Joins parts with a word between each two. */
+    static Sql join(String word, List<Sql> parts) {
+        return of(parts.stream()
+                .flatMap(part -> Stream.<Object>of(word, part))
+                .skip(1)
+                .toArray());
     }
 
     /** Returns a parameter with a value. */

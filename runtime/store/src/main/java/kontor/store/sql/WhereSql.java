@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a filter into a SQL condition that is never NULL, so that NOT negates it exactly. Fields with a column become plain
- * comparisons, which can use indexes. Everything else is left to the dialect.
+ * comparisons, and everything else is left to the dialect. {@link RowSearch} chooses the indexes.
  */
 public final class WhereSql {
-    private static final int ADDRESS_RANGES = 16;
     private static final int MAX_VALUES = 10_000;
     // Keeps the whole statement within SQLite's limits of 1,000,000 bytes and 250,000 parameters, each of which takes
     // at least three bytes.
@@ -47,7 +46,7 @@ public final class WhereSql {
                     "the condition comes to " + bytes + " bytes of SQL; at most " + MAX_BYTES
                             + " are possible. Compare a field with a list of values ($in), or split it over several requests");
         }
-        return Sql.of(" FROM ", dialect.table(), " WHERE _deleted = 0 AND ", condition);
+        return Sql.of(" FROM ", dialect.source(), " WHERE _deleted = 0 AND ", condition);
     }
 
     private Sql sql(Filter filter) {
@@ -126,7 +125,7 @@ public final class WhereSql {
         return key == null ? constant(!same) : Sql.of("(", dialect.is(Sql.of(column.comparable()), key, same), ")");
     }
 
-    private static @Nullable Object key(Column column, JsonNode value) {
+    static @Nullable Object key(Column column, JsonNode value) {
         return column.shape() instanceof Shape.Whole ? whole(value) : column.key(value);
     }
 
@@ -193,19 +192,11 @@ public final class WhereSql {
                 : Sql.of("(", none, " OR ", existsAnd(column, dialect.in(column.comparable(), keys)), ")");
     }
 
-    // The ranges can use the column's index. In SQLite and under the collation "C", lower changes only ASCII.
-    private Sql sameAddress(Column column, String address) {
-        var ranges = AsciiCase.prefixes(address, ADDRESS_RANGES).stream()
-                .map(prefix -> startsWith(column, prefix))
-                .toList();
-        return Sql.of(
-                "((",
-                dialect.anyRange(ranges),
-                ") AND lower(",
-                column.comparable(),
-                ") = ",
-                Sql.value(text(column, AsciiCase.lower(address))),
-                ")");
+    // In SQLite and under the collation "C", lower changes only ASCII.
+    private static Sql sameAddress(Column column, String address) {
+        return existsAnd(
+                column,
+                Sql.of("lower(", column.comparable(), ") = ", Sql.value(text(column, AsciiCase.lower(address)))));
     }
 
     private Sql startsWith(Column column, String prefix) {
@@ -219,7 +210,7 @@ public final class WhereSql {
     }
 
     // The smallest text after all texts with the prefix, or null if there is none. The range can use an index.
-    private static @Nullable String successor(String prefix) {
+    static @Nullable String successor(String prefix) {
         int end = prefix.length();
         while (end > 0) {
             int last = prefix.codePointBefore(end);

@@ -101,7 +101,7 @@ public final class DbRoutes {
 
     private NounView noun(NounModel noun, Call call, long count) {
         var fields = noun.shape().fields().stream()
-                .map(field -> new Field(field.name(), field.shape().word(), isIndexed(field)));
+                .map(field -> new Field(field.name(), field.shape().word(), isIndexed(noun, field)));
         var verbs = context.model().verbs().stream()
                 .filter(VerbModel::external)
                 .map(VerbModel::name)
@@ -112,8 +112,8 @@ public final class DbRoutes {
         return new NounView(noun.name(), noun.business(), BuiltIns.has(noun), fields.toList(), verbs.toList(), count);
     }
 
-    private static boolean isIndexed(FieldShape field) {
-        return field.indexed() || field.name().equals("id");
+    private static boolean isIndexed(NounModel noun, FieldShape field) {
+        return noun.leadsIndex(field) || field.name().equals("id");
     }
 
     // --- rows

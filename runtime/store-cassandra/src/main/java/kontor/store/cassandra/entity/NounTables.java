@@ -242,7 +242,7 @@ public final class NounTables extends Nouns<NounTable> {
         var fields = new ArrayList<FieldColumn>();
         var added = new ArrayList<FieldColumn>();
         for (var shape : model.fields()) {
-            var field = field(shape, known, existing, taken);
+            var field = field(shape, shape.indexed() || isInIndex(model, shape), known, existing, taken);
             var before = existing.get(field.storedName());
             fields.add(field);
             if (before == null || !before.equals(column(stored, field))) {
@@ -262,9 +262,15 @@ public final class NounTables extends Nouns<NounTable> {
         return new NounTable(model, stored, fields);
     }
 
-    private static FieldColumn field(FieldShape shape, Columns known, Map<String, Column> existing, Set<String> taken) {
+    // Cassandra intersects the indexes of single fields. Nodes of 0.3.0 write built-in nouns without the keys of these.
+    private static boolean isInIndex(NounModel noun, FieldShape field) {
+        return !noun.shape().isBuiltIn() && noun.indexedBy().stream().anyMatch(fields -> fields.contains(field.name()));
+    }
+
+    private static FieldColumn field(
+            FieldShape shape, boolean isIndexed, Columns known, Map<String, Column> existing, Set<String> taken) {
         var kind = FieldColumn.Kind.of(shape.shape());
-        var key = shape.indexed() ? FieldKey.of(shape.shape()) : null;
+        var key = isIndexed ? FieldKey.of(shape.shape()) : null;
         var plan = known.plan(shape, kind.name());
         var before = existing.get(plan.key());
         // A column that is kept may still be filling, or lack the keys of a new index.

@@ -117,7 +117,7 @@ public final class EntityQueries {
     }
 
     public static long count(SqlConnection db, SqliteNounTable table, Filter where) throws SQLException {
-        var sql = Sql.of("SELECT count(*)", WhereSql.from(new SqliteDialect(db, table), where));
+        var sql = Sql.of("SELECT count(*)", WhereSql.from(SqliteIndexedTable.narrowed(db, table, where), where));
         return db.listDynamic(sql.text(), row -> row.getLong(1), sql.values()).getFirst();
     }
 }

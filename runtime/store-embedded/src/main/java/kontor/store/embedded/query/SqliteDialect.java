@@ -3,17 +3,13 @@ package kontor.store.embedded.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
-import kontor.kernel.model.Shape;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
-import kontor.sdk.KontorException;
-import kontor.sdk.spi.Code;
 import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.sqlite.CallbackFunction;
@@ -33,11 +29,25 @@ public final class SqliteDialect implements Dialect {
 
     private final SqliteNounTable table;
     private final CallbackFunction callbacks;
+    private final Sql source;
 
     /** Begins a query on this connection, and drops the callbacks of the previous one. */
     public SqliteDialect(SqlConnection db, SqliteNounTable table) throws SQLException {
         this.table = table;
         this.callbacks = db.resetCallbacks();
+        this.source = Sql.of(table.relation());
+    }
+
+    /** Continues a query with another source. */
+    SqliteDialect(SqliteDialect query, Sql source) {
+        this.table = query.table;
+        this.callbacks = query.callbacks;
+        this.source = source;
+    }
+
+    @Override
+    public Sql source() {
+        return source;
     }
 
     @Override
@@ -56,23 +66,8 @@ public final class SqliteDialect implements Dialect {
         return column.field().equals(path) && column.kind() != NounColumn.Kind.JSON ? column : null;
     }
 
-    // The column of a field or, for a field inside a record, the column of that record.
     private NounColumn holding(String path) {
-        var column = switch (path) {
-            case "id" -> new NounColumn(path, new Shape.Text(), NounColumn.Kind.TEXT, "id", true);
-            case "version" -> new NounColumn(path, new Shape.Whole(64), NounColumn.Kind.WHOLE, "_version", false);
-            case "createdAt" -> time(path, "_created");
-            case "updatedAt" -> time(path, "_updated");
-            default -> table.column(path.split("\\.", 2)[0]);
-        };
-        if (column == null) {
-            throw new KontorException(Code.UNKNOWN_FIELD, table.noun().name() + " has no field '" + path + "'");
-        }
-        return column;
-    }
-
-    private static NounColumn time(String field, String name) {
-        return new NounColumn(field, new Shape.Time(Instant.class), NounColumn.Kind.INSTANT, name, false);
+        return table.holding(path);
     }
 
     @Override
@@ -144,15 +139,6 @@ public final class SqliteDialect implements Dialect {
                 ? Sql.of("(SELECT value FROM json_each(", Sql.value(Json.text(Json.of(keys))), "))")
                 : Sql.list(keys);
         return Sql.of(column, " IN ", list);
-    }
-
-    // For an OR of ranges, SQLite reads all rows.
-    @Override
-    public Sql anyRange(List<Sql> ranges) {
-        var rows = ranges.stream()
-                .map(range -> Sql.of("SELECT _row FROM ", table(), " WHERE _deleted = 0 AND ", range))
-                .reduce((one, other) -> Sql.of(one, " UNION ALL ", other));
-        return Sql.of("_row IN (", rows.orElseThrow(), ")");
     }
 
     @Override

@@ -39,6 +39,7 @@ import kontor.store.embedded.schema.TimeColumns;
 import kontor.store.embedded.sqlite.SqlConnection;
 import kontor.store.embedded.table.ScheduleTable;
 import kontor.store.embedded.table.TableLag;
+import kontor.store.sql.PageSearch;
 import kontor.store.sql.RowQuery;
 import kontor.store.sql.Sql;
 import org.jspecify.annotations.Nullable;
@@ -248,9 +249,14 @@ public final class SqliteLists implements ListRows {
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page) {
         var table = nouns.get(noun);
         return listReaders.scan(true, db -> {
-            var sql = RowQuery.keys(new SqliteDialect(db, table), where, sort, after, page.most());
-            var found =
-                    db.listDynamic(sql.text(), row -> Map.entry(row.getLong(1), place(row, sort.size())), sql.values());
+            var found = PageSearch.page(
+                    new SqliteIndexedTable(db, table),
+                    where,
+                    sort,
+                    after,
+                    page.most(),
+                    sql -> db.listDynamic(
+                            sql.text(), row -> Map.entry(row.getLong(1), place(row, sort.size())), sql.values()));
             for (int from = 0; from < found.size(); ) {
                 var some = found.subList(from, Math.min(found.size(), from + page.room()));
                 var rows = EntityQueries.rows(
@@ -276,10 +282,12 @@ public final class SqliteLists implements ListRows {
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         var table = nouns.get(noun);
-        return readers.read(db -> {
-            var sql = RowQuery.ids(new SqliteDialect(db, table), where, after, limit);
-            return db.listDynamic(sql.text(), row -> row.getString(1), sql.values());
-        });
+        return readers.readInTransaction(db -> PageSearch.byId(
+                new SqliteIndexedTable(db, table),
+                where,
+                after,
+                limit,
+                sql -> db.listDynamic(sql.text(), row -> row.getString(2), sql.values())));
     }
 
     @Override

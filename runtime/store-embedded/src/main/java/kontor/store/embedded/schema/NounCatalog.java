@@ -94,10 +94,8 @@ public final class NounCatalog extends Nouns<SqliteNounTable> {
                 db.exec("ALTER TABLE " + NounColumn.quoted(relation) + " ADD COLUMN " + definition);
             }
         }
-        for (var column : columns) {
-            index(db, relation, column);
-        }
         var table = new SqliteNounTable(number, model, key, relation, columns);
+        new NounIndexes(table).migrate(db);
         if (SqliteSchema.getMeta(db, "stale " + number).equals("yes")) {
             unfilled(Gap.VALUES).add(model.name());
         }
@@ -193,18 +191,5 @@ public final class NounCatalog extends Nouns<SqliteNounTable> {
             added.add(column.comparable());
         }
         return column;
-    }
-
-    private static void index(SqlConnection db, String relation, NounColumn column) throws SQLException {
-        // Stores of earlier releases have this index, which lacks the id.
-        db.exec("DROP INDEX IF EXISTS " + NounColumn.quoted("k_by " + relation + " " + column.name()));
-        // Lists are ordered by id last. Without the id in the index, each page would sort all rows that have the value.
-        var index = NounColumn.quoted("k_by_then_id " + relation + " " + column.name());
-        if (column.indexed() && column.kind() != NounColumn.Kind.JSON) {
-            db.exec("CREATE INDEX IF NOT EXISTS " + index + " ON " + NounColumn.quoted(relation) + "("
-                    + column.comparable() + ", id) WHERE _deleted = 0");
-        } else {
-            db.exec("DROP INDEX IF EXISTS " + index);
-        }
     }
 }

@@ -3,13 +3,17 @@ package kontor.store.embedded.schema;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.EntityRow;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A noun's table: the columns that every entity has, and one (or two) for each field. */
@@ -22,6 +26,7 @@ public final class SqliteNounTable {
     private final int number;
     private final NounModel noun;
     private final String storedName;
+    private final String name;
     private final String relation;
     private final List<NounColumn> columns;
     private final String select;
@@ -34,6 +39,7 @@ public final class SqliteNounTable {
         this.number = number;
         this.noun = noun;
         this.storedName = storedName;
+        this.name = relation;
         this.relation = NounColumn.quoted(relation);
         this.columns = List.copyOf(columns);
         this.select = "SELECT " + SYSTEM_COLUMNS
@@ -69,6 +75,10 @@ public final class SqliteNounTable {
         return storedName;
     }
 
+    String name() {
+        return name;
+    }
+
     /** Returns the table's name, quoted. */
     public String relation() {
         return relation;
@@ -86,6 +96,25 @@ public final class SqliteNounTable {
             }
         }
         return null;
+    }
+
+    /** Returns the column of a field or, for a field inside a record, the column of that record. */
+    public NounColumn holding(String path) {
+        var column = switch (path) {
+            case "id" -> new NounColumn(path, new Shape.Text(), NounColumn.Kind.TEXT, "id", true);
+            case "version" -> new NounColumn(path, new Shape.Whole(64), NounColumn.Kind.WHOLE, "_version", false);
+            case "createdAt" -> time(path, "_created");
+            case "updatedAt" -> time(path, "_updated");
+            default -> column(path.split("\\.", 2)[0]);
+        };
+        if (column == null) {
+            throw new KontorException(Code.UNKNOWN_FIELD, noun.name() + " has no field '" + path + "'");
+        }
+        return column;
+    }
+
+    private static NounColumn time(String field, String name) {
+        return new NounColumn(field, new Shape.Time(Instant.class), NounColumn.Kind.INSTANT, name, false);
     }
 
     /** Returns the SQL that selects whole rows, without a WHERE clause. */

@@ -11,7 +11,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.store.SearchSize;
 import kontor.store.embedded.query.EntityQueries;
-import kontor.store.embedded.query.SqliteDialect;
+import kontor.store.embedded.query.SqliteIndexedTable;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.ScoreHeap.Candidate;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -107,7 +107,8 @@ final class NearestSearch {
     }
 
     private long[] matching() throws SQLException {
-        var sql = Sql.of("SELECT _row", WhereSql.from(new SqliteDialect(db, table), where), " ORDER BY _row");
+        var sql = Sql.of(
+                "SELECT _row", WhereSql.from(SqliteIndexedTable.narrowed(db, table, where), where), " ORDER BY _row");
         var rows = new long[1_024];
         int count = 0;
         for (long row : db.listDynamic(sql.text(), found -> found.getLong(1), sql.values())) {
