@@ -100,7 +100,7 @@ class VocabularyRefusalsTest {
         for (var name : new String[] {"tenent", "tags", "mail", "tenant"}) {
             refused(
                     """
-                    @Noun @kontor.sdk.IndexedBy({"tenant", "createdAt"}) @kontor.sdk.IndexedBy({"tenant", "%s"})
+                    @Noun @kontor.sdk.IndexedBy({"tenant", "createdAt"}) @kontor.sdk.IndexedBy({"tenant", "%s"}) \
                     public record Account(String id, String tenant, java.util.List<String> tags, @kontor.sdk.Personal String mail) {}""".formatted(name),
                     "KON-1177 Account cannot be @IndexedBy [tenant, " + name
                             + "]; name one to 4 different fields of [tenant, createdAt, updatedAt]."

@@ -22,7 +22,7 @@ final class DeclaredIndexes {
             }
             for (var name : names) {
                 var field = noun.field(name);
-                if (field == null || name.equals("id") || name.equals("version")) {
+                if (field == null || !field.name().equals(name) || name.equals("id") || name.equals("version")) {
                     throw refused(
                             noun,
                             names,

@@ -34,7 +34,7 @@ public record NounIndexes(SqliteNounTable table) {
         var names = wanted().stream().map(this::name).toList();
         for (var name : present) {
             if (name.startsWith("k_by") && !names.contains(name)) {
-                db.exec("DROP INDEX " + NounColumn.quoted(name));
+                db.exec("DROP INDEX IF EXISTS " + NounColumn.quoted(name));
             }
         }
         var missing = wanted().stream()
