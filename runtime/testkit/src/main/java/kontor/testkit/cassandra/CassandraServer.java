@@ -247,6 +247,20 @@ public final class CassandraServer implements AutoCloseable {
                 (Long) beans.getAttribute(name, "Value"));
     }
 
+    /** Returns the rows that reads in a keyspace have passed before any filter, rounded up by at most a fifth. An empty read counts as one. */
+    public long rowsRead(String keyspace) {
+        var reads = manage("metrics:name=LiveScannedHistogram,type=Keyspace,keyspace=" + keyspace, (beans, name) ->
+                (long[]) beans.invoke(name, "values", new Object[0], new String[0]));
+        long rows = 0;
+        long bound = 1;
+        for (long inBucket : reads) {
+            rows += inBucket * bound;
+            // The buckets of Cassandra's EstimatedHistogram.
+            bound = Math.max(bound + 1, Math.round(bound * 1.2));
+        }
+        return rows;
+    }
+
     private long completedTasks(String type) {
         return manage(
                 "metrics:name=CompletedTasks,type=" + type, (beans, name) -> (Long) beans.getAttribute(name, "Value"));

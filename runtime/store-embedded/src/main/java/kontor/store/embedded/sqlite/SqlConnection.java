@@ -28,6 +28,7 @@ public final class SqlConnection implements AutoCloseable {
 
     private @Nullable CallbackFunction callbacks;
     private @Nullable LoggedStatements recording;
+    private @Nullable StepCounter counter;
     private volatile long deadline = System.nanoTime() + Long.MAX_VALUE / 2;
 
     public SqlConnection(Connection connection) {
@@ -42,12 +43,22 @@ public final class SqlConnection implements AutoCloseable {
 
     /** Aborts any statement with SQLITE_INTERRUPT that runs past the time given to {@link #setDeadline}. */
     void enforceDeadline() throws SQLException {
-        ProgressHandler.setHandler(connection, STEPS_PER_DEADLINE_CHECK, new ProgressHandler() {
+        int steps = counter == null ? STEPS_PER_DEADLINE_CHECK : StepCounter.RESOLUTION;
+        ProgressHandler.setHandler(connection, steps, new ProgressHandler() {
             @Override
             protected int progress() {
+                if (counter != null) {
+                    counter.advance();
+                }
                 return System.nanoTime() - deadline > 0 ? 1 : 0;
             }
         });
+    }
+
+    // A connection has only one progress handler.
+    void countWith(StepCounter steps) throws SQLException {
+        counter = steps;
+        enforceDeadline();
     }
 
     /** Sets how long a statement waits for a lock before it fails with SQLITE_BUSY. */

@@ -127,6 +127,11 @@ public final class Sqlite {
         // Outside a transaction SQLite commits by itself. The driver's auto-commit would try a BEGIN after each
         // statement.
         connection.getConnectionConfig().setAutoCommit(false);
-        return new SqlConnection(connection);
+        var db = new SqlConnection(connection);
+        var counter = StepCounter.of(file);
+        if (counter != null) {
+            db.countWith(counter);
+        }
+        return db;
     }
 }
