@@ -1,7 +1,9 @@
 package kontor.ingress.routes;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,7 +24,11 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -56,16 +62,9 @@ public final class VisibleRows {
     }
 
     public Page<EntityRow> rows(Filter where, List<Sort<?>> sorts, int limit, @Nullable String cursor) {
-        return rows(where, List.of(), sorts, limit, cursor);
-    }
-
-    /** Returns a page of those rows that show all the {@code needed} fields. */
-    public Page<EntityRow> rows(
-            Filter where, List<String> needed, List<Sort<?>> sorts, int limit, @Nullable String cursor) {
         var page = Futures.await(store.rows(
                 stored.name(),
-                scope.restrict(
-                        where, Stream.concat(needed.stream(), sorts.stream().map(Sort::field))),
+                scope.restrict(where, sorts.stream().map(Sort::field)),
                 withSafeCursors(sorts),
                 limit,
                 cursor));
@@ -95,6 +94,57 @@ public final class VisibleRows {
     /** Does not block. */
     public CompletionStage<Long> count(Filter where) {
         return store.count(stored.name(), scope.restrict(where, Stream.empty()));
+    }
+
+    /** Adds up those rows that show all the {@code needed} fields, in a new total. Any other key is null where a row hides it. */
+    public <T extends Consumer<Subtotal>> T total(
+            Filter where, List<String> needed, Breakdown what, Supplier<T> empty) {
+        var sections = sections(where, needed, what);
+        try {
+            var total = empty.get();
+            sections.forEach(one -> Futures.await(
+                    store.subtotals(stored.name(), one.rows(), what, part -> total.accept(one.show(part)))));
+            return total;
+        } catch (KontorException e) {
+            if (!Code.SCAN_TOO_LARGE.is(e.code()) && !Code.READ_TOO_SLOW.is(e.code())) {
+                throw e;
+            }
+            // The store's limits are for one read.
+            var total = empty.get();
+            sections.forEach(one -> Futures.await(Queries.subtotalsOfPages(
+                    store, stored.name(), one.rows(), what, part -> total.accept(one.show(part)))));
+            return total;
+        }
+    }
+
+    /** Rows that hide the keys at the same positions. */
+    private record Section(Filter rows, List<Integer> hidden) {
+        Stream<Section> split(int key, Filter showing) {
+            return Stream.of(
+                    new Section(new Filter.All(List.of(rows, showing)), hidden),
+                    new Section(
+                            new Filter.All(List.of(rows, new Filter.Not(showing))),
+                            Stream.concat(hidden.stream(), Stream.of(key)).toList()));
+        }
+
+        Subtotal show(Subtotal part) {
+            var keys = new ArrayList<>(part.keys());
+            hidden.forEach(key -> keys.set(key, NullNode.getInstance()));
+            return new Subtotal(keys, part.rows(), part.measures());
+        }
+    }
+
+    private List<Section> sections(Filter where, List<String> needed, Breakdown what) {
+        var shown = Stream.concat(needed.stream(), what.measures().stream().map(Breakdown.Measure::field));
+        var sections = Stream.of(new Section(scope.restrict(where, shown), List.of()));
+        for (int i = 0; i < what.keys().size(); i++) {
+            int key = i;
+            var field = what.keys().get(key).field();
+            if (!needed.contains(field) && scope.showing(field) instanceof Filter showing) {
+                sections = sections.flatMap(one -> one.split(key, showing));
+            }
+        }
+        return sections.toList();
     }
 
     public List<Scored> nearest(float[] vector, Filter where, int limit) {

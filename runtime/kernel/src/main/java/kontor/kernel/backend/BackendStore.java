@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -28,6 +29,8 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
@@ -165,6 +168,11 @@ public abstract class BackendStore implements Store {
     @Override
     public CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit) {
         return catching(() -> EntityAnswers.aggregate(backend().entities(), noun, where, what, limit));
+    }
+
+    @Override
+    public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        return catching(() -> backend().entities().subtotals(noun, where, what, parts));
     }
 
     /** Returns the entities after this one, deleted ones included, ordered by noun and id. The noun "" precedes all. */

@@ -1,6 +1,5 @@
 package kontor.kernel.backend;
 
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,24 +32,10 @@ final class EntityAnswers {
         return rows.lastEvent(noun, id, isTooOld.or(isStep)).thenApply(last -> last.filter(isTooOld.negate()));
     }
 
-    // Only counting is left to the backend: a database may add and compare numbers as 64-bit floats.
     static CompletionStage<List<Figure>> aggregate(
             EntityRows rows, String noun, Filter where, Aggregation aggregation, int limit) {
         var tally = new Tally(rows.nouns().model(noun), aggregation);
-        var field = aggregation.field();
-        var by = aggregation.by();
-        CompletionStage<Void> tallied;
-        if (field != null) {
-            var paths = by == null ? List.of(field) : List.of(field, by);
-            tallied = rows.scan(
-                    noun, where, paths, values -> tally.add(tally.group(values.getLast()), values.getFirst()));
-        } else if (by != null) {
-            tallied = rows.countBy(
-                    noun, where, by, (value, count) -> tally.put(tally.group(value), BigDecimal.valueOf(count)));
-        } else {
-            tallied = rows.count(noun, where).thenAccept(count -> tally.put(null, BigDecimal.valueOf(count)));
-        }
-        return tallied.thenApply(_ -> tally.figures(limit));
+        return rows.subtotals(noun, where, tally.breakdown(), tally::include).thenApply(_ -> tally.figures(limit));
     }
 
     static CompletionStage<Void> embed(EntityRows rows, String noun, String id, long version, float[] vector) {

@@ -1,6 +1,5 @@
 package kontor.kernel.backend;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
@@ -24,6 +22,8 @@ import kontor.kernel.port.PageItems;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import org.jspecify.annotations.Nullable;
 
@@ -91,19 +91,11 @@ public interface EntityRows extends Histories {
         return allIds(noun, after, limit);
     }
 
-    /** Passes the values at these paths of each matching row to a consumer, one row at a time and in any order. */
-    CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values);
-
     /** Counts the matching rows. */
-    default CompletionStage<Long> count(String noun, Filter where) {
-        var count = new AtomicLong();
-        return scan(noun, where, List.of(), _ -> count.incrementAndGet()).thenApply(_ -> count.get());
-    }
+    CompletionStage<Long> count(String noun, Filter where);
 
-    /** Passes the values at a path of the matching rows to a consumer, each with a number of rows. A value may come more than once. */
-    default CompletionStage<Void> countBy(String noun, Filter where, String path, ObjLongConsumer<JsonNode> counts) {
-        return scan(noun, where, List.of(path), values -> counts.accept(values.getFirst(), 1));
-    }
+    /** See {@link Queries#subtotals}. A backend that cannot add gets this and the count from {@link ValueScan}. */
+    CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts);
 
     /** Overwrites rows with the states that their events give. A write of the entity since its head was read must win. */
     CompletionStage<Void> replace(NounModel noun, List<Rebuilt> rows);

@@ -23,7 +23,7 @@ import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
 /** The port of entities for a backend without an index of vectors: its searches read every row. */
-public interface VectorScan extends EntityRows {
+public interface VectorScan extends ValueScan {
     /** Passes each matching row to a consumer, in the order of ids, with its vector or null. */
     CompletionStage<Void> scanVectors(String noun, Filter where, BiConsumer<EntityRow, float @Nullable []> rows);
 

@@ -24,6 +24,11 @@ public final class AmountCurrency {
         this.isBuiltIn = noun.shape().isBuiltIn();
     }
 
+    /** Returns the dotted names of the fields on which the currency depends. */
+    public List<String> fields() {
+        return fields;
+    }
+
     /** Returns the currency in an entity, given its values by dotted name; null if it names none. Several candidates are joined with slashes. */
     public @Nullable String in(Function<String, @Nullable JsonNode> entity) {
         var values = fields.stream()

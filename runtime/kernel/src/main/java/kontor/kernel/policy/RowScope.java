@@ -136,6 +136,13 @@ public final class RowScope {
         return new Filter.All(Stream.concat(conditions, Stream.of(asked)).toList());
     }
 
+    /** Returns the condition under which a visible row shows a field, or null if all of them do. */
+    public @Nullable Filter showing(String field) {
+        return parts == null || parts.stream().allMatch(part -> part.grant.covers(field))
+                ? null
+                : anyOf(parts.stream().filter(part -> part.grant.covers(field)).toList());
+    }
+
     static Filter anyOf(List<Part> parts) {
         if (parts.isEmpty()) {
             return new Filter.Compare("id", Operator.IN, Json.list());

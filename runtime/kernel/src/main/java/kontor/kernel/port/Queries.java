@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityEvent;
@@ -24,7 +25,10 @@ import kontor.kernel.port.Store.Scored;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Sort;
@@ -67,6 +71,31 @@ public interface Queries {
      * too many groups.
      */
     CompletionStage<List<Figure>> aggregate(String noun, Filter where, Aggregation what, int limit);
+
+    /** Passes subtotals that cover each matching row once to a consumer, which must not block, one at a time and in any order. */
+    @ApiStatus.Internal
+    default CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        return subtotalsOfPages(this, noun, where, what, parts);
+    }
+
+    /** Like {@link #subtotals}, from pages of whole rows. That is slow, but no table is too large for it. */
+    @ApiStatus.Internal
+    static CompletionStage<Void> subtotalsOfPages(
+            Queries store, String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        final class Pages {
+            private static final int SIZE = 1_000;
+
+            CompletionStage<Void> from(@Nullable String cursor) {
+                return store.rows(noun, where, List.of(), SIZE, cursor).thenCompose(page -> {
+                    page.items()
+                            .forEach(row ->
+                                    parts.accept(what.of(field -> Matching.value(row.entity(), row.id(), field))));
+                    return page.cursor() == null ? CompletableFuture.allOf() : from(page.cursor());
+                });
+            }
+        }
+        return new Pages().from(null);
+    }
 
     /**
      * Returns the matching rows that are nearest to a vector, nearest first. Vectors of another length come from

@@ -11,8 +11,10 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Aggregation.Function;
 import kontor.kernel.port.Store.Figure;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +98,27 @@ public final class Tally {
         } else {
             put(group, value == null ? null : number(value));
         }
+    }
+
+    /** Returns the subtotals that this tally needs. */
+    @ApiStatus.Internal
+    public Breakdown breakdown() {
+        return new Breakdown(
+                what.by() == null ? List.of() : List.of(new Breakdown.Key(what.by())),
+                what.field() == null
+                        ? List.of()
+                        : List.of(new Breakdown.Measure(
+                                Breakdown.Kind.valueOf(what.function().name()), what.field())));
+    }
+
+    /** Adds a subtotal of its {@link #breakdown}. */
+    @ApiStatus.Internal
+    public void include(Subtotal part) {
+        put(
+                what.by() == null ? null : group(part.keys().getFirst()),
+                what.field() == null
+                        ? BigDecimal.valueOf(part.rows())
+                        : part.measures().getFirst());
     }
 
     /** Adds a group's partial result over some of the rows, which is null if those rows have no values. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import kontor.node.access.Caller;
 import kontor.node.access.Caller.Answer;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +40,12 @@ class NarrowGrantsTest {
                         .creates($.Postcard).whose("from.name", "sub")
                         .creates($.Buyer).whose($.Buyer.id, "sub")
                         .reads($.Venue).withoutHistory();
+                final Policy fares = Policy.forRole("rider").reads($.Fare).whose($.Fare.rider, "sub")
+                        .reads($.Fare).only($.Fare.price, $.Fare.boarded);
                 final Policy archive = Policy.forRole("archive").reads($.Venue).only($.Venue.organiser).withHistory();""")
+                .type(
+                        "tickets.Fare",
+                        "@Noun public record Fare(String id, @Indexed String rider, long price, String currency, java.time.LocalDateTime boarded) {}")
                 .type("tickets.Rebate", """
                         @Noun @Was("Deal")
                         public record Rebate(String id, @Indexed String holder, java.time.OffsetDateTime ends) {
@@ -68,6 +74,27 @@ class NarrowGrantsTest {
         var id = fresh("rebate");
         site.create("Rebate", "{'id':'%s','holder':'%s','ends':'2999-01-01T00:00:00+02:00'}".formatted(id, holder));
         return id;
+    }
+
+    @Test
+    void aSumDoesNotRevealACurrencyThatItsRowHides() {
+        var fare = "{'id':'%s','rider':'%s','price':%d,'currency':'%s','boarded':'2026-03-%s'}";
+        site.create("Fare", fare.formatted("a", name, 1, "CHF", "01T23:59:59"));
+        site.create("Fare", fare.formatted("b", "bob", 2, "CHF", "01T23:59:59"));
+        site.create("Fare", fare.formatted("c", "bob", 4, "CHF", "02T00:00:00"));
+        site.create("Fare", fare.formatted("d", "bob", 8, "JPY", "02T23:00:00"));
+        var rider = site.key(fresh("k"), "'rider'", "{'sub':'%s'}".formatted(name));
+
+        assertThat(rider.get("/sums/Fare?sum=price&over=boarded&per=day&zone=Asia/Tokyo")
+                        .json()
+                        .path("periods"))
+                .map(line -> line.valueStream().map(JsonNode::asText).collect(Collectors.joining(" ")))
+                .containsExactly("2026-03-01 CHF 1 1", "2026-03-01 null 1 2", "2026-03-02 null 2 12");
+        assertThat(rider.get("/sums/Fare?sum=price&by=currency")
+                        .json()
+                        .path("groups")
+                        .findValuesAsText("sum"))
+                .containsExactly("1");
     }
 
     @Test

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.backend.ValueScan;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
@@ -42,7 +42,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The port of entities over a keyspace. Other nodes write to it at any time, and a write reaches the tables row by row. */
-final class CassandraEntities implements EntityRows {
+final class CassandraEntities implements ValueScan {
     private static final Logger LOG = LoggerFactory.getLogger(CassandraEntities.class);
     /** An entity that looks faulty is checked this many times, with pauses between. */
     private static final int CHECKS = 4;

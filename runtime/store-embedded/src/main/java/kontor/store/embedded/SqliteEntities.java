@@ -1,6 +1,5 @@
 package kontor.store.embedded;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Histories;
@@ -22,6 +20,8 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.TableChange;
@@ -29,14 +29,12 @@ import kontor.store.embedded.query.EntityQueries;
 import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.query.SqliteIndexedTable;
 import kontor.store.embedded.schema.NounCatalog;
-import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.search.EmbeddingIndex;
 import kontor.store.embedded.table.ClaimTable;
 import kontor.store.embedded.table.EntityTable;
 import kontor.store.embedded.table.TableLag;
 import kontor.store.embedded.table.VectorTable;
-import kontor.store.sql.FieldQuery;
-import kontor.store.sql.Sql;
+import kontor.store.sql.SubtotalQuery;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,42 +138,19 @@ final class SqliteEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
-        var table = nouns.get(noun);
-        return scan(table, where, paths, FieldQuery::rows, (fields, _) -> values.accept(fields));
-    }
-
-    @Override
     public CompletionStage<Long> count(String noun, Filter where) {
         var table = nouns.get(noun);
         return listReaders.readInTransaction(db -> EntityQueries.count(db, table, where));
     }
 
     @Override
-    public CompletionStage<Void> countBy(String noun, Filter where, String path, ObjLongConsumer<JsonNode> counts) {
+    public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
         var table = nouns.get(noun);
-        return scan(
-                table,
-                where,
-                List.of(path),
-                FieldQuery::counts,
-                (fields, count) -> counts.accept(fields.getFirst(), count));
-    }
-
-    private CompletionStage<Void> scan(
-            SqliteNounTable table,
-            Filter where,
-            List<String> paths,
-            Function<FieldQuery, Sql> form,
-            ObjLongConsumer<List<JsonNode>> rows) {
-        return listReaders
-                .readInTransaction(db -> {
-                    var query = new FieldQuery(SqliteIndexedTable.narrowed(db, table, where), where, paths);
-                    var sql = form.apply(query);
-                    db.forEachRow(sql.text(), row -> rows.accept(query.fields(row), row.getLong(1)), sql.values());
-                    return query;
-                })
-                .thenRun(() -> {});
+        return listReaders.scan(true, db -> {
+            var query = new SubtotalQuery(SqliteIndexedTable.narrowed(db, table, where), where, what);
+            var sql = query.sql();
+            db.forEachRow(sql.text(), row -> query.read(row, parts), sql.values());
+        });
     }
 
     @Override

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
@@ -18,6 +20,8 @@ import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
@@ -213,12 +217,7 @@ final class PersonalRows {
     }
 
     long count(Filter where) {
-        var count = new long[1];
-        scan(where, rows -> {
-            count[0] += rows.size();
-            return true;
-        });
-        return count[0];
+        return subtotals(where, new Breakdown(List.of(), List.of()), _ -> {});
     }
 
     boolean isPersonal(Aggregation aggregation) {
@@ -228,12 +227,18 @@ final class PersonalRows {
 
     List<Figure> aggregate(Filter where, Aggregation aggregation, int limit) {
         var tally = new Tally(noun, aggregation);
+        subtotals(where, tally.breakdown(), tally::include);
+        return tally.figures(limit);
+    }
+
+    /** Passes on a subtotal for each matching row, and returns their number. */
+    long subtotals(Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        var count = new AtomicLong();
         scan(where, rows -> {
-            rows.forEach(row -> tally.add(
-                    aggregation.by() == null ? null : tally.group(value(row, aggregation.by())),
-                    aggregation.field() == null ? null : value(row, aggregation.field())));
+            rows.forEach(row -> parts.accept(what.of(field -> value(row, field))));
+            count.addAndGet(rows.size());
             return true;
         });
-        return tally.figures(limit);
+        return count.get();
     }
 }

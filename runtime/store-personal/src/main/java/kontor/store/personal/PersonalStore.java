@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -32,6 +33,8 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
@@ -357,6 +360,17 @@ public final class PersonalStore extends ForwardingStore {
     public CompletionStage<Long> count(String noun, Filter where) {
         var rows = rowsOf(noun);
         return rows == null || !rows.isPersonal(where) ? inner.count(noun, where) : blocking(() -> rows.count(where));
+    }
+
+    @Override
+    public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        var rows = rowsOf(noun);
+        if (rows != null && (rows.isPersonal(where) || what.fields().stream().anyMatch(rows.layout()::covers))) {
+            return blocking(() -> rows.subtotals(where, what, parts)).thenRun(() -> {});
+        }
+        return showsQuotations(noun)
+                ? Queries.subtotalsOfPages(this, noun, where, what, parts)
+                : inner.subtotals(noun, where, what, parts);
     }
 
     @Override

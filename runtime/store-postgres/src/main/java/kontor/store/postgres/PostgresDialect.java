@@ -1,6 +1,9 @@
 package kontor.store.postgres;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import kontor.kernel.model.Shape;
@@ -10,6 +13,7 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.MailAddress;
 import kontor.kernel.where.Matching;
 import kontor.sdk.words.Condition.Operator;
+import kontor.store.sql.Days;
 import kontor.store.sql.Dialect;
 import kontor.store.sql.Dialect.Selected;
 import kontor.store.sql.Sql;
@@ -149,6 +153,15 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
         return new Selected(
                 Sql.of(column.quoted()),
                 stored -> parts.length == 1 ? column.json(stored) : Matching.at(column.json(stored), parts[1]));
+    }
+
+    // The key of a local time is that time in UTC.
+    @Override
+    public String day(Column column, ZoneId zone) {
+        var time = column.comparable();
+        var isLocal = column.shape().equals(new Shape.Time(LocalDateTime.class));
+        return "CASE WHEN %1$s >= 0 THEN %2$s ELSE %1$s END"
+                .formatted(time, Days.piece("floor(" + time + ")::bigint", isLocal ? ZoneOffset.UTC : zone));
     }
 
     // --- values inside JSON

@@ -1,6 +1,5 @@
 package kontor.store.postgres;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.Coalescer;
@@ -32,9 +30,11 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
-import kontor.store.sql.FieldQuery;
 import kontor.store.sql.Sql;
+import kontor.store.sql.SubtotalQuery;
 import kontor.store.sql.WhereSql;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -163,33 +163,10 @@ final class PostgresEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
-        return scan(nouns.get(noun), where, paths, FieldQuery::rows, (fields, _) -> values.accept(fields));
-    }
-
-    @Override
-    public CompletionStage<Void> countBy(String noun, Filter where, String path, ObjLongConsumer<JsonNode> counts) {
-        return scan(
-                nouns.get(noun),
-                where,
-                List.of(path),
-                FieldQuery::counts,
-                (fields, count) -> counts.accept(fields.getFirst(), count));
-    }
-
-    private CompletionStage<Void> scan(
-            NounTable table,
-            Filter where,
-            List<String> paths,
-            Function<FieldQuery, Sql> form,
-            ObjLongConsumer<List<JsonNode>> rows) {
-        return slowReads.scan(session -> {
-            var query = new FieldQuery(PostgresIndexedTable.narrowed(session, table, where), where, paths);
-            session.stream(form.apply(query), PER_FETCH, row -> {
-                rows.accept(query.fields(row), row.getLong(1));
-                return true;
-            });
-        });
+    public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        var table = nouns.get(noun);
+        var query = new SubtotalQuery(new PostgresDialect(table), where, what);
+        return slowReads.scan(session -> session.stream(query.sql(), PER_FETCH, row -> query.read(row, parts) > 0));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
@@ -17,6 +18,8 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.words.Sort;
@@ -104,6 +107,11 @@ public abstract class ForwardingReads extends StoreLayer {
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
         return inner.count(noun, where);
+    }
+
+    @Override
+    public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        return inner.subtotals(noun, where, what, parts);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package kontor.store.sql;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.model.Shape;
@@ -75,6 +76,11 @@ public interface Dialect {
     Sql sortKey(String path);
 
     Selected selected(String path);
+
+    /** Returns an expression that is equal for two times of a column only if they fall on the same day in a zone; see {@link Days}. */
+    default String day(Column column, ZoneId zone) {
+        return column.comparable();
+    }
 
     /** Returns the condition that holds for every row, or for none. */
     String constant(boolean holds);

@@ -7,17 +7,22 @@ import static kontor.testkit.contract.StoreFixtures.updated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Aggregation.Function;
 import kontor.kernel.port.Store.Figure;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
@@ -176,6 +181,54 @@ public interface AggregateContract extends StoreUnderTest {
             got(store().aggregate("Thing", filter, what, 1_000))
                     .forEach(figure -> found.put(figure.group(), plain(figure.value())));
             assertThat(found).as(about).isEqualTo(expected(rows, filter, what));
+        }
+    }
+
+    /** Compares subtotals by group and day with a naive computation, to the last decimal place. */
+    @Test
+    @Tag("seeded")
+    default void subtotalsAddUpToWhatTheirRowsDo() {
+        long seed = ContractSeed.givenOr(1);
+        var chance = new Random(seed);
+        var random = new ThingsAndFilters(chance);
+        var rows = IntStream.range(0, 200)
+                .mapToObj(i -> created("t" + i, random.thingToAdd(), i * 977L))
+                .toList();
+        rows.stream().map(store()::write).toList().forEach(this::got);
+        for (int i = 0; i < samples(100); i++) {
+            var filter = chance.nextBoolean() ? Filter.EVERY : random.filter(1);
+            var what = random.breakdown();
+            var expected = new HashMap<String, BigDecimal>();
+            rows.stream()
+                    .filter(row -> Matching.test(filter, THING, row.id(), row.after()))
+                    .forEach(row ->
+                            add(expected, what, what.of(field -> Matching.value(row.after(), row.id(), field))));
+            var found = new HashMap<String, BigDecimal>();
+
+            got(store().subtotals("Thing", filter, what, part -> add(found, what, part)));
+
+            assertThat(found)
+                    .as("seed %d (set -Dkontor.seed): %s where %s", seed, what, filter)
+                    .isEqualTo(expected);
+        }
+    }
+
+    private static void add(Map<String, BigDecimal> totals, Breakdown what, Subtotal part) {
+        var group = new ArrayList<@Nullable Object>();
+        for (var key : what.keys()) {
+            var text =
+                    Matching.text(Filters.shape(THING, key.field()), part.keys().get(group.size()));
+            var zone = key.daysIn();
+            group.add(
+                    zone != null && text != null && text.endsWith("Z")
+                            ? LocalDate.ofInstant(Instant.parse(text), zone)
+                            : text);
+        }
+        totals.merge(group + " rows", BigDecimal.valueOf(part.rows()), BigDecimal::add);
+        for (int i = 0; i < what.measures().size(); i++) {
+            if (part.measures().get(i) instanceof BigDecimal sum) {
+                totals.merge(group + " sum " + i, sum, BigDecimal::add);
+            }
         }
     }
 

@@ -2,15 +2,22 @@ package kontor.testkit.contract;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.where.Breakdown;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
@@ -219,6 +226,40 @@ final class ThingsAndFilters {
         var field = function == Aggregation.Function.COUNT ? null : fieldThat(ThingsAndFilters::hasNumbers);
         var by = random.nextInt(3) == 0 ? null : fieldThat(shape -> ordered(shape) && !(shape instanceof Shape.Any));
         return new Aggregation(function, field, by);
+    }
+
+    /** A thing with numbers of any length, and times around a change of the clocks, which St John's made at 00:01. */
+    String thingToAdd() {
+        var node = (ObjectNode) Json.parse(thing());
+        if (random.nextInt(4) > 0) {
+            var time = Instant.parse("2006-10-29T02:30:00Z")
+                    .plusSeconds(random.nextInt(-12, 12) * one(List.of(10L, 1_800L, 7_200L)))
+                    .minusNanos(random.nextInt(2));
+            node.put("views", one(List.of(Long.MAX_VALUE, Long.MIN_VALUE, random.nextLong())))
+                    .put("price", BigDecimal.valueOf(random.nextLong() >> random.nextInt(64), random.nextInt(-2, 12)))
+                    .put("ends", time.toString())
+                    .put(
+                            "posted",
+                            time.atOffset(ZoneOffset.ofHours(random.nextInt(-9, 9)))
+                                    .toString());
+        }
+        return Json.text(node).replace("'", "\\u0027");
+    }
+
+    /** Up to two sums, by up to two fields and a day. */
+    Breakdown breakdown() {
+        var keys = new ArrayList<Breakdown.Key>();
+        for (int i = random.nextInt(3); i > 0; i--) {
+            keys.add(new Breakdown.Key(fieldThat(ThingsAndFilters::ordered)));
+        }
+        if (random.nextInt(3) > 0) {
+            keys.add(new Breakdown.Key(
+                    one(List.of("ends", "posted", "day", "createdAt", "maker.since")),
+                    ZoneId.of(one(List.of("Z", "Europe/Zurich", "America/St_Johns", "Asia/Kathmandu", "-02:30:10")))));
+        }
+        var sums = Stream.generate(
+                () -> new Breakdown.Measure(Breakdown.Kind.SUM, fieldThat(ThingsAndFilters::hasNumbers)));
+        return new Breakdown(keys, sums.limit(random.nextInt(3)).toList());
     }
 
     private String fieldThat(Predicate<Shape> suits) {

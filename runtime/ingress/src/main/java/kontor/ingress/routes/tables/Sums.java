@@ -12,18 +12,21 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import kontor.ingress.bodies.Schema;
 import kontor.kernel.model.AmountCurrency;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
-import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.text.TimeText;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
@@ -31,7 +34,7 @@ import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Counts rows and adds up one of their fields: in all, by group and by period. Each currency has sums of its own. */
-final class Sums {
+final class Sums implements Consumer<Subtotal> {
     static final int MAX_LINES = 10_000;
 
     private static final Set<Class<?>> DATED = Set.of(
@@ -145,16 +148,34 @@ final class Sums {
         return shape;
     }
 
-    void add(EntityRow row) {
-        var amount = asked.sum == null ? BigDecimal.ZERO : value(row, asked.sum).decimalValue();
-        var currency = currency(row);
-        add(totals, new Line(null, currency, 1, amount));
+    /** Returns the subtotals to ask for. Their keys are the group, the currency's fields and the date. */
+    Breakdown breakdown() {
+        var keys = new ArrayList<Breakdown.Key>();
         if (asked.by != null) {
-            var group = Matching.text(shape(noun, asked.by), value(row, asked.by));
-            add(groups, new Line(group, currency, 1, amount));
+            keys.add(new Breakdown.Key(asked.by));
+        }
+        if (currencies != null) {
+            currencies.fields().forEach(field -> keys.add(new Breakdown.Key(field)));
         }
         if (asked.over != null) {
-            add(periods, new Line(period(row, asked.over), currency, 1, amount));
+            keys.add(new Breakdown.Key(asked.over, asked.zone));
+        }
+        return new Breakdown(
+                keys, asked.sum == null ? List.of() : List.of(new Breakdown.Measure(Breakdown.Kind.SUM, asked.sum)));
+    }
+
+    @Override
+    public void accept(Subtotal part) {
+        var sum = asked.sum == null ? null : part.measures().getFirst();
+        var amount = sum == null ? BigDecimal.ZERO : sum;
+        var currency = currency(part.keys());
+        add(totals, new Line(null, currency, part.rows(), amount));
+        if (asked.by != null) {
+            var group = Matching.text(shape(noun, asked.by), part.keys().getFirst());
+            add(groups, new Line(group, currency, part.rows(), amount));
+        }
+        if (asked.over != null) {
+            add(periods, new Line(period(part.keys().getLast(), asked.over), currency, part.rows(), amount));
         }
     }
 
@@ -169,16 +190,16 @@ final class Sums {
         }
     }
 
-    private static JsonNode value(EntityRow row, String field) {
-        return Matching.value(row.entity(), row.id(), field);
+    private @Nullable String currency(List<JsonNode> keys) {
+        if (currencies == null) {
+            return null;
+        }
+        var fields = currencies.fields();
+        int first = asked.by == null ? 0 : 1;
+        return currencies.in(field -> keys.get(first + fields.indexOf(field)));
     }
 
-    private @Nullable String currency(EntityRow row) {
-        return currencies == null ? null : currencies.in(field -> value(row, field));
-    }
-
-    private @Nullable String period(EntityRow row, String field) {
-        var value = value(row, field);
+    private @Nullable String period(JsonNode value, String field) {
         if (!value.isTextual() || !(shape(noun, field) instanceof Shape.Time(var type))) {
             return null;
         }

@@ -125,14 +125,15 @@ public final class TableRoutes {
         var visible = context.rows(call);
         var query = call.query();
         var per = Objects.requireNonNullElse(query.choice("per", Sums.Period.class), Sums.Period.MONTH);
-        var sums = new Sums(
-                visible.noun(),
-                new Sums.Asked(query.text("sum"), query.text("by"), query.text("over"), per, zone(query.text("zone"))));
-        var needed = Stream.of("sum", "by", "over")
+        var noun = visible.noun();
+        var asked =
+                new Sums.Asked(query.text("sum"), query.text("by"), query.text("over"), per, zone(query.text("zone")));
+        var breakdown = new Sums(noun, asked).breakdown();
+        var needed = Stream.of("by", "over")
                 .map(query::text)
                 .filter(Objects::nonNull)
                 .toList();
-        rows(call, visible, needed, Function.identity()).forEachRemaining(sums::add);
+        var sums = visible.total(DbRoutes.where(call, noun), needed, breakdown, () -> new Sums(noun, asked));
         return Reply.json(200, sums.result());
     }
 
@@ -156,7 +157,7 @@ public final class TableRoutes {
                     count + " rows match, and a sheet holds " + WorkbookExport.MAX_ROWS
                             + "; narrow the condition, or use ./kontor export --csv");
         }
-        var rows = rows(call, visible, List.of(), row -> cells(row, columns));
+        var rows = rows(call, visible, row -> cells(row, columns));
         var shape = new Shape.Struct(Object.class, columns, false);
         return Reply.streamed(WORKBOOK, out -> WorkbookExport.writeAll(noun.name(), shape, rows, out))
                 .with(
@@ -181,8 +182,7 @@ public final class TableRoutes {
     }
 
     /** Returns the matching rows. The first page is read at once, so that a refusal precedes the reply. */
-    private static <T> Iterator<T> rows(
-            Call call, VisibleRows visible, List<String> needed, Function<EntityRow, T> as) {
+    private static <T> Iterator<T> rows(Call call, VisibleRows visible, Function<EntityRow, T> as) {
         var noun = visible.noun();
         var where = DbRoutes.where(call, noun);
         var sorts = Filters.sorts(call.query().text("sort"), noun);
@@ -195,7 +195,7 @@ public final class TableRoutes {
             }
 
             private void read() {
-                var next = visible.rows(where, needed, sorts, QueryString.MAX_LIMIT, cursor);
+                var next = visible.rows(where, sorts, QueryString.MAX_LIMIT, cursor);
                 page = next.items().iterator();
                 cursor = next.cursor();
             }

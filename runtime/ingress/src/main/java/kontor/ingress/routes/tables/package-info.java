@@ -1,6 +1,5 @@
 /**
- * The routes behind the console's tables and forms: {@code /layouts}, {@code /sums} and {@code /workbooks}. They read
- * through the store's pages of rows, so they work on every store and on personal fields. Begin with
+ * The routes behind the console's tables and forms: {@code /layouts}, {@code /sums} and {@code /workbooks}. Begin with
  * {@link kontor.ingress.routes.tables.TableRoutes}.
  */
 @ApiStatus.Internal

@@ -71,7 +71,7 @@ public final class ReaderPool {
 
     /** A read that passes its results on by itself. */
     @FunctionalInterface
-    interface Scan {
+    public interface Scan {
         void run(SqlConnection db) throws SQLException;
     }
 
@@ -100,7 +100,7 @@ public final class ReaderPool {
     }
 
     /** Like {@link #read} or {@link #readInTransaction}, for a scan. */
-    CompletableFuture<Void> scan(boolean transactional, Scan scan) {
+    public CompletableFuture<Void> scan(boolean transactional, Scan scan) {
         Query<Boolean> query = db -> {
             scan.run(db);
             return true;

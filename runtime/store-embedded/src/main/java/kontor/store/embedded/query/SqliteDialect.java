@@ -3,6 +3,9 @@ package kontor.store.embedded.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
 import kontor.kernel.entity.EntityState;
@@ -14,6 +17,7 @@ import kontor.store.embedded.schema.NounColumn;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.sqlite.CallbackFunction;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.Days;
 import kontor.store.sql.DecimalKey;
 import kontor.store.sql.Dialect;
 import kontor.store.sql.Dialect.Selected;
@@ -105,6 +109,15 @@ public final class SqliteDialect implements Dialect {
                 : new Selected(
                         call(path, value -> value.isNull() ? null : Json.text(value)),
                         text -> text == null ? NullNode.getInstance() : Json.parseOwn(text.toString()));
+    }
+
+    @Override
+    public String day(Column column, ZoneId zone) {
+        var time = column.comparable();
+        return column.shape().equals(new Shape.Time(LocalDateTime.class))
+                ? "substr(%1$s, 1, instr(%1$s, 'T'))".formatted(time)
+                : "CASE WHEN typeof(%1$s) = 'integer' AND %1$s >= 0 THEN %2$s ELSE %1$s END"
+                        .formatted(time, Days.piece(time + " / 1000000000", zone));
     }
 
     // Applies a callback to the value at a path.
