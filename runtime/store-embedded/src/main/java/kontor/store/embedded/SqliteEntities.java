@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,6 +27,7 @@ import kontor.kernel.where.Filter;
 import kontor.store.embedded.log.LogWriter;
 import kontor.store.embedded.log.TableChange;
 import kontor.store.embedded.query.EntityQueries;
+import kontor.store.embedded.query.QueryMeter;
 import kontor.store.embedded.query.ReaderPool;
 import kontor.store.embedded.query.SqliteIndexedTable;
 import kontor.store.embedded.schema.NounCatalog;
@@ -140,16 +142,24 @@ final class SqliteEntities implements EntityRows {
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
         var table = nouns.get(noun);
-        return listReaders.readInTransaction(db -> EntityQueries.count(db, table, where));
+        return listReaders.readInTransaction(db -> {
+            var meter = new QueryMeter(db, nouns.wasteful(), table, where, List.of());
+            long count = EntityQueries.count(db, table, where);
+            meter.counted(count);
+            return count;
+        });
     }
 
     @Override
     public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
         var table = nouns.get(noun);
         return listReaders.scan(true, db -> {
+            var meter = new QueryMeter(db, nouns.wasteful(), table, where, List.of());
             var query = new SubtotalQuery(SqliteIndexedTable.narrowed(db, table, where), where, what);
             var sql = query.sql();
-            db.forEachRow(sql.text(), row -> query.read(row, parts), sql.values());
+            var rows = new AtomicLong();
+            db.forEachRow(sql.text(), row -> rows.addAndGet(query.read(row, parts)), sql.values());
+            meter.counted(rows.get());
         });
     }
 

@@ -14,6 +14,8 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
+import kontor.store.advice.Indexing;
+import kontor.store.advice.WastefulQueries;
 import kontor.store.journal.CommitWatch;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ final class EncryptionState {
     private final Set<ShardWriteQueue> creates = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Seals seals;
     private volatile @Nullable Model model;
+
+    final WastefulQueries wasteful = new WastefulQueries(Indexing.SORTED);
 
     EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode, @Nullable KeyMirror mirror) {
         this.store = store;

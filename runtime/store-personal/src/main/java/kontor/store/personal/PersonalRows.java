@@ -30,6 +30,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
+import kontor.store.advice.WastefulQueries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +44,15 @@ final class PersonalRows {
     private final NounModel noun;
     private final Layout layout;
     private final Seals seals;
+    private final WastefulQueries wasteful;
+    private long decrypted;
 
-    PersonalRows(Queries store, NounModel noun, Layout layout, Seals seals) {
+    PersonalRows(Queries store, NounModel noun, Layout layout, Seals seals, WastefulQueries wasteful) {
         this.store = store;
         this.noun = noun;
         this.layout = layout;
         this.seals = seals;
+        this.wasteful = wasteful;
     }
 
     NounModel noun() {
@@ -80,6 +84,7 @@ final class PersonalRows {
 
     private Page<EntityRow> unsealed(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var page = await(store.rows(noun.name(), where, sort, limit, cursor));
+        decrypted += page.items().size();
         var unsealer = new Unsealer(seals);
         return new Page<>(
                 page.items().stream().map(row -> unsealer.row(noun, row)).toList(), page.cursor());
@@ -101,6 +106,12 @@ final class PersonalRows {
     }
 
     Page<EntityRow> rows(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        var page = page(where, sort, limit, cursor);
+        report(where, sort, page.items().size());
+        return page;
+    }
+
+    private Page<EntityRow> page(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         if (sort.stream().anyMatch(one -> layout.covers(one.field()))) {
             return sorted(where, sort, limit, cursor);
         }
@@ -213,6 +224,7 @@ final class PersonalRows {
             rows.forEach(row -> ids.add(row.id()));
             return ids.size() < limit;
         });
+        report(where, List.of(), ids.size());
         return ids.subList(0, Math.min(limit, ids.size()));
     }
 
@@ -239,6 +251,17 @@ final class PersonalRows {
             count.addAndGet(rows.size());
             return true;
         });
+        report(where, List.of(), count.get());
         return count.get();
+    }
+
+    private void report(Filter where, List<Sort<?>> sort, long returned) {
+        wasteful.watch(
+                        noun,
+                        where,
+                        sort,
+                        () -> "No index can help with a @Personal field, which is encrypted, unless it is @Unique"
+                                + " and compared for equality; narrow the query by an indexed field")
+                .ended(decrypted, returned);
     }
 }

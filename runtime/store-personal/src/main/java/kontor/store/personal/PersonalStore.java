@@ -205,7 +205,9 @@ public final class PersonalStore extends ForwardingStore {
         }
         var noun = model.noun(name);
         var layout = model.personal().ofNoun(name);
-        return noun == null || layout == null ? null : new PersonalRows(inner, noun, layout, seals);
+        return noun == null || layout == null
+                ? null
+                : new PersonalRows(inner, noun, layout, seals, encryption.wasteful);
     }
 
     private @Nullable NounModel personalNoun(String name) {

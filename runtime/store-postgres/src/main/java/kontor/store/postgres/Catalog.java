@@ -21,6 +21,8 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.advice.Indexing;
+import kontor.store.advice.WastefulQueries;
 import org.jspecify.annotations.Nullable;
 
 /** The tables of the nouns in use, and what the store has recorded about all that it has ever had. */
@@ -29,6 +31,7 @@ final class Catalog extends Nouns<NounTable> {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration RUNNING_PATIENCE = Duration.ofSeconds(1);
 
+    private final WastefulQueries wasteful = new WastefulQueries(Indexing.SORTED);
     private final Database database;
     private final boolean mayChange;
     private volatile @Nullable IndexBuild build;
@@ -188,5 +191,9 @@ final class Catalog extends Nouns<NounTable> {
                 "SELECT field, kind, name FROM {schema}.noun_column WHERE noun = ? ORDER BY field",
                 row -> new Columns.Stored(Session.text(row, 1), row.getString(2), row.getString(3)),
                 noun);
+    }
+
+    WastefulQueries wasteful() {
+        return wasteful;
     }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -126,6 +127,24 @@ final class Database implements AutoCloseable {
             session.update("COMMIT");
             return result;
         }));
+    }
+
+    /** Like {@link #snapshot(Work)}, and tells by how much the result of a query has grown meanwhile, without a further round trip. */
+    <T> T snapshot(Work<T> work, String counter, LongConsumer growth) {
+        return read(session -> {
+            try {
+                long before = session.query(READING + ";" + counter, row -> row.getLong(1))
+                        .getFirst();
+                var result = work.with(session);
+                growth.accept(session.query(counter + "; COMMIT", row -> row.getLong(1))
+                                .getFirst()
+                        - before);
+                return result;
+            } catch (SQLException | RuntimeException | Error e) {
+                rollBack(session.connection(), e);
+                throw e;
+            }
+        });
     }
 
     /** Runs work in one transaction, which is durable when this returns. After KON-3800 or KON-3806 it may have been committed or not. */

@@ -165,17 +165,26 @@ final class PostgresEntities implements EntityRows {
     @Override
     public CompletionStage<Void> subtotals(String noun, Filter where, Breakdown what, Consumer<Subtotal> parts) {
         var table = nouns.get(noun);
-        var query = new SubtotalQuery(new PostgresDialect(table), where, what);
-        return slowReads.scan(session -> session.stream(query.sql(), PER_FETCH, row -> query.read(row, parts) > 0));
+        var meter = new QueryMeter(nouns.wasteful(), table, where, List.of());
+        return slowReads.scan(meter, session -> {
+            var query = new SubtotalQuery(PostgresIndexedTable.narrowed(session, table, where), where, what);
+            session.stream(query.sql(), PER_FETCH, row -> {
+                meter.found(query.read(row, parts));
+                return true;
+            });
+        });
     }
 
     @Override
     public CompletionStage<Long> count(String noun, Filter where) {
         var table = nouns.get(noun);
-        return slowReads.snapshot(session -> {
+        var meter = new QueryMeter(nouns.wasteful(), table, where, List.of());
+        return slowReads.snapshot(meter, session -> {
             var rows = WhereSql.from(PostgresIndexedTable.narrowed(session, table, where), where);
-            return session.query(Sql.of("SELECT count(*)", rows), row -> row.getLong(1))
+            long count = session.query(Sql.of("SELECT count(*)", rows), row -> row.getLong(1))
                     .getFirst();
+            meter.found(count);
+            return count;
         });
     }
 

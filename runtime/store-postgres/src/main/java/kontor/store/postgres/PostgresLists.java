@@ -131,8 +131,10 @@ final class PostgresLists implements ListRows {
     public CompletionStage<Void> rows(
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page) {
         var table = nouns.get(noun);
-        return slowReads.scan(session -> {
+        var meter = new QueryMeter(nouns.wasteful(), table, where, sort);
+        return slowReads.scan(meter, session -> {
             var places = places(session, table, where, sort, after, page.most());
+            meter.found(places.size());
             for (int from = 0; from < places.size(); ) {
                 var some = places.subList(from, Math.min(places.size(), from + page.room()));
                 var rows = table.entities(session, some.stream().map(Place::id).toList());
@@ -176,12 +178,17 @@ final class PostgresLists implements ListRows {
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         var table = nouns.get(noun);
-        return reads.snapshot(session -> PageSearch.byId(
-                new PostgresIndexedTable(session, table),
-                where,
-                after,
-                limit,
-                sql -> session.query(sql, row -> Session.text(row, 2))));
+        var meter = new QueryMeter(nouns.wasteful(), table, where, List.of());
+        return reads.snapshot(meter, session -> {
+            var ids = PageSearch.byId(
+                    new PostgresIndexedTable(session, table),
+                    where,
+                    after,
+                    limit,
+                    sql -> session.query(sql, row -> Session.text(row, 2)));
+            meter.found(ids.size());
+            return ids;
+        });
     }
 
     @Override

@@ -51,6 +51,11 @@ final class Reads {
         return Database.async(() -> timed(() -> database.snapshot(work)));
     }
 
+    /** Runs a query of a noun's rows on a snapshot, and measures it. */
+    <T> CompletionStage<T> snapshot(QueryMeter meter, Database.Work<T> work) {
+        return Database.async(() -> timed(() -> meter.run(database, work)));
+    }
+
     /** Work that passes on what it reads. */
     interface Scan {
         void with(Session session) throws SQLException;
@@ -59,6 +64,15 @@ final class Reads {
     /** Runs a scan on a {@link #snapshot}. */
     CompletionStage<Void> scan(Scan scan) {
         return snapshot(session -> {
+                    scan.with(session);
+                    return true;
+                })
+                .thenRun(() -> {});
+    }
+
+    /** Runs a scan of a noun's rows, and measures it. */
+    CompletionStage<Void> scan(QueryMeter meter, Scan scan) {
+        return snapshot(meter, session -> {
                     scan.with(session);
                     return true;
                 })

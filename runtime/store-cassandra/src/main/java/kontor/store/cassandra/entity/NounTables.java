@@ -26,6 +26,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.store.advice.WastefulQueries;
 import kontor.store.cassandra.cql.Cql;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class NounTables extends Nouns<NounTable> {
     private static final int MAX_PREFIX = 24;
     private static final int HASH_LENGTH = 8;
 
+    private final WastefulQueries wasteful = new WastefulQueries(new KeyIndexing());
     private final List<String> statements = new ArrayList<>();
     private final List<Column> columns = new ArrayList<>();
 
@@ -371,5 +373,9 @@ public final class NounTables extends Nouns<NounTable> {
         var letters = noun.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
         var hash = java.util.HexFormat.of().formatHex(Ids.digest(noun)).substring(0, HASH_LENGTH);
         return "n_" + letters.substring(0, Math.min(MAX_PREFIX, letters.length())) + "_" + hash;
+    }
+
+    public WastefulQueries wasteful() {
+        return wasteful;
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import kontor.kernel.entity.EntityEvent;
@@ -105,7 +106,11 @@ public final class EntityReads {
 
     public CompletionStage<Long> count(String noun, Filter where) {
         var table = nouns.get(noun);
-        return new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows).count();
+        var query = new NounQuery(cql, table, where, table.some(IndexFilter.fields(where)), maxRows);
+        return query.count().thenApply(count -> {
+            query.report(nouns.wasteful(), List.of(), count);
+            return count;
+        });
     }
 
     public CompletionStage<Void> scan(String noun, Filter where, List<String> paths, Consumer<List<JsonNode>> values) {
@@ -113,11 +118,15 @@ public final class EntityReads {
         var read = new ArrayList<>(paths);
         read.addAll(IndexFilter.fields(where));
         var some = table.some(read);
-        return new NounQuery(cql, table, where, some, maxRows).each(row -> {
-            var entity = table.entity(some, row);
-            values.accept(paths.stream()
-                    .map(path -> Matching.value(entity, NounTable.id(row), path))
-                    .toList());
-        });
+        var query = new NounQuery(cql, table, where, some, maxRows);
+        var found = new AtomicLong();
+        return query.each(row -> {
+                    found.incrementAndGet();
+                    var entity = table.entity(some, row);
+                    values.accept(paths.stream()
+                            .map(path -> Matching.value(entity, NounTable.id(row), path))
+                            .toList());
+                })
+                .thenRun(() -> query.report(nouns.wasteful(), List.of(), found.get()));
     }
 }

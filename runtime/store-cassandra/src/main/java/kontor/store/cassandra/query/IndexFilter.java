@@ -19,6 +19,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.store.cassandra.entity.FieldKey;
+import kontor.store.cassandra.entity.KeyIndexing;
 import kontor.store.cassandra.entity.NounTable;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 record IndexFilter(@Nullable Set<String> ids, List<List<Restriction>> branches, boolean exact) {
     /** With more alternatives than this, all rows are read. */
-    static final int MAX_BRANCHES = 16;
+    static final int MAX_BRANCHES = KeyIndexing.MAX_BRANCHES;
     /** With more ids than this, all rows are read. */
-    static final int MAX_IDS = 1_000;
+    static final int MAX_IDS = KeyIndexing.MAX_IDS;
     /** The maximum number of restrictions in one query. Cassandra intersects only two indexes at a time anyway. */
     private static final int MAX_RESTRICTIONS = 3;
 

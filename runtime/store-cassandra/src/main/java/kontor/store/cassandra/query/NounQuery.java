@@ -21,6 +21,8 @@ import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Matching;
 import kontor.kernel.where.RowOrder;
+import kontor.sdk.words.Sort;
+import kontor.store.advice.WastefulQueries;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.NounTable;
 import kontor.store.cassandra.entity.NounTable.Selection;
@@ -67,6 +69,11 @@ public final class NounQuery {
     NounQuery asIndexFallback() {
         budget.withoutIndex();
         return this;
+    }
+
+    /** Reports the rows that this query has read, once it has returned, counted or added so many. */
+    void report(WastefulQueries log, List<Sort<?>> sorts, long returned) {
+        log.watch(table.noun(), filter, sorts).ended(budget.spent(), returned);
     }
 
     private CompletionStage<Void> withScanFallback(

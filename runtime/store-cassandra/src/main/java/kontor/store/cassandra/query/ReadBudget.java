@@ -45,6 +45,10 @@ final class ReadBudget {
         }
     }
 
+    long spent() {
+        return rows.get();
+    }
+
     /** Counts rows that were read. Refused with KON-3415 beyond the limit. */
     void spend(int more) {
         if (rows.addAndGet(more) > maxRows) {

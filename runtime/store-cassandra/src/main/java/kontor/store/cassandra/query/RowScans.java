@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.port.Store.EntityRow;
@@ -39,7 +40,11 @@ public final class RowScans {
 
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         var table = nouns.get(noun);
-        return query(table, where, table.some(IndexFilter.fields(where))).ids(after, limit);
+        var query = query(table, where, table.some(IndexFilter.fields(where)));
+        return query.ids(after, limit).thenApply(ids -> {
+            query.report(nouns.wasteful(), List.of(), ids.size());
+            return ids;
+        });
     }
 
     public CompletionStage<Void> scan(
@@ -47,8 +52,13 @@ public final class RowScans {
         var table = nouns.get(noun);
         if (sort.isEmpty()) {
             var id = after == null ? null : after.id();
-            return query(table, where, table.all())
-                    .rows(id, page.most(), row -> page.add(new Place(List.of(), row.id()), row));
+            var query = query(table, where, table.all());
+            var found = new AtomicLong();
+            return query.rows(id, page.most(), row -> {
+                        found.incrementAndGet();
+                        return page.add(new Place(List.of(), row.id()), row);
+                    })
+                    .thenRun(() -> query.report(nouns.wasteful(), sort, found.get()));
         }
         return first(table, where, sort, after, page.most()).thenCompose(places -> fill(page, table, where, places));
     }
@@ -81,8 +91,8 @@ public final class RowScans {
         var order = new RowOrder(table.noun(), sort);
         var some = table.some(paths);
         var first = new PriorityQueue<>(order.comparator().reversed());
-        return query(table, where, some)
-                .each(row -> {
+        var query = query(table, where, some);
+        return query.each(row -> {
                     var place = order.place(NounTable.id(row), table.entity(some, row));
                     if (after == null || order.comparator().compare(place, after) > 0) {
                         first.add(place);
@@ -91,6 +101,7 @@ public final class RowScans {
                         }
                     }
                 })
+                .thenRun(() -> query.report(nouns.wasteful(), sort, first.size()))
                 .thenApply(_ -> first.stream().sorted(order.comparator()).toList());
     }
 

@@ -249,6 +249,7 @@ public final class SqliteLists implements ListRows {
             String noun, Filter where, List<Sort<?>> sort, @Nullable Place after, Paging<Place, EntityRow> page) {
         var table = nouns.get(noun);
         return listReaders.scan(true, db -> {
+            var meter = new QueryMeter(db, nouns.wasteful(), table, where, sort);
             var found = PageSearch.page(
                     new SqliteIndexedTable(db, table),
                     where,
@@ -257,6 +258,7 @@ public final class SqliteLists implements ListRows {
                     page.most(),
                     sql -> db.listDynamic(
                             sql.text(), row -> Map.entry(row.getLong(1), place(row, sort.size())), sql.values()));
+            meter.listed(found.size());
             for (int from = 0; from < found.size(); ) {
                 var some = found.subList(from, Math.min(found.size(), from + page.room()));
                 var rows = EntityQueries.rows(
@@ -282,12 +284,17 @@ public final class SqliteLists implements ListRows {
     @Override
     public CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {
         var table = nouns.get(noun);
-        return readers.readInTransaction(db -> PageSearch.byId(
-                new SqliteIndexedTable(db, table),
-                where,
-                after,
-                limit,
-                sql -> db.listDynamic(sql.text(), row -> row.getString(2), sql.values())));
+        return readers.readInTransaction(db -> {
+            var meter = new QueryMeter(db, nouns.wasteful(), table, where, List.of());
+            var ids = PageSearch.byId(
+                    new SqliteIndexedTable(db, table),
+                    where,
+                    after,
+                    limit,
+                    sql -> db.listDynamic(sql.text(), row -> row.getString(2), sql.values()));
+            meter.listed(ids.size());
+            return ids;
+        });
     }
 
     @Override

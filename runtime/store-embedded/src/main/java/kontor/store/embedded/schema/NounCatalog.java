@@ -17,12 +17,16 @@ import kontor.kernel.backend.EntityRows.Gap;
 import kontor.kernel.backend.Nouns;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
+import kontor.store.advice.Indexing;
+import kontor.store.advice.WastefulQueries;
 import kontor.store.embedded.sqlite.SqlConnection;
 
 /** The tables of the nouns. They are migrated to the nouns' current records when the store is opened. */
 public final class NounCatalog extends Nouns<SqliteNounTable> {
     private volatile Map<Gap, Set<String>> unfilled =
             Map.of(Gap.VALUES, new ConcurrentSkipListSet<>(), Gap.CLAIMS, new ConcurrentSkipListSet<>());
+
+    private final WastefulQueries wasteful = new WastefulQueries(Indexing.SORTED);
 
     private NounCatalog() {
         super(SqliteNounTable::noun);
@@ -191,5 +195,9 @@ public final class NounCatalog extends Nouns<SqliteNounTable> {
             added.add(column.comparable());
         }
         return column;
+    }
+
+    public WastefulQueries wasteful() {
+        return wasteful;
     }
 }

@@ -18,8 +18,8 @@ import org.sqlite.ProgressHandler;
 /** A connection with its prepared statements, used by one thread at a time. */
 public final class SqlConnection implements AutoCloseable {
     private static final int MAX_DYNAMIC_STATEMENTS = 256;
-    /** Steps of SQLite's virtual machine: this many take a few milliseconds. */
-    private static final int STEPS_PER_DEADLINE_CHECK = 100_000;
+    /** Steps of SQLite's virtual machine: this many take some tens of microseconds. */
+    private static final int STEPS_PER_DEADLINE_CHECK = 1_000;
 
     private final Connection connection;
     private final Map<String, PreparedStatement> fixed = new HashMap<>();
@@ -29,6 +29,7 @@ public final class SqlConnection implements AutoCloseable {
     private @Nullable CallbackFunction callbacks;
     private @Nullable LoggedStatements recording;
     private @Nullable StepCounter counter;
+    private long stepsTaken;
     private volatile long deadline = System.nanoTime() + Long.MAX_VALUE / 2;
 
     public SqlConnection(Connection connection) {
@@ -47,6 +48,7 @@ public final class SqlConnection implements AutoCloseable {
         ProgressHandler.setHandler(connection, steps, new ProgressHandler() {
             @Override
             protected int progress() {
+                stepsTaken += steps;
                 if (counter != null) {
                     counter.advance();
                 }
@@ -59,6 +61,11 @@ public final class SqlConnection implements AutoCloseable {
     void countWith(StepCounter steps) throws SQLException {
         counter = steps;
         enforceDeadline();
+    }
+
+    /** Returns the steps that SQLite's virtual machine has taken, to within a thousand for each statement. */
+    public long steps() {
+        return stepsTaken;
     }
 
     /** Sets how long a statement waits for a lock before it fails with SQLITE_BUSY. */
