@@ -155,6 +155,11 @@ record PostgresDialect(NounTable of, List<FieldColumn> inIndex, int length, Sql 
                 stored -> parts.length == 1 ? column.json(stored) : Matching.at(column.json(stored), parts[1]));
     }
 
+    @Override
+    public String position(String text, char sought) {
+        return "strpos(" + text + ", '" + sought + "')";
+    }
+
     // The key of a local time is that time in UTC.
     @Override
     public String day(Column column, ZoneId zone) {

@@ -77,6 +77,11 @@ public interface Dialect {
 
     Selected selected(String path);
 
+    /** Returns the expression for the position of a letter or a dot in a text, counted from 1; 0 if it is absent. */
+    default String position(String text, char sought) {
+        return "instr(" + text + ", '" + sought + "')";
+    }
+
     /** Returns an expression that is equal for two times of a column only if they fall on the same day in a zone; see {@link Days}. */
     default String day(Column column, ZoneId zone) {
         return column.comparable();

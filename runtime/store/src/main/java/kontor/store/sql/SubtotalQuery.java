@@ -98,9 +98,10 @@ public final class SubtotalQuery {
         return switch (column == null ? new Shape.Any() : column.shape()) {
             case Shape.Whole _ -> integers(measure.kind(), value);
             case Shape.Decimal _, Shape.Floating _ -> {
-                var ifShort = "CASE WHEN length(%1$s) <= 18 AND %1$s NOT LIKE '%%E%%' THEN ".formatted(value);
-                var unit = ifShort
-                        + "'1E-' || length(substr(ltrim(%1$s, '-0123456789'), 2)) ELSE %1$s END".formatted(value);
+                var ifShort =
+                        "CASE WHEN length(%s) <= 18 AND %s = 0 THEN ".formatted(value, dialect.position(value, 'E'));
+                var places = "coalesce(length(%s) - nullif(%s, 0), 0)".formatted(value, dialect.position(value, '.'));
+                var unit = ifShort + "'1E-' || " + places + " ELSE " + value + " END";
                 var multiple = ifShort + "CAST(replace(%s, '.', '') AS BIGINT) ELSE 1 END".formatted(value);
                 yield multiples(measure.kind(), multiple, new Selected(Sql.of(unit), field.json()));
             }
