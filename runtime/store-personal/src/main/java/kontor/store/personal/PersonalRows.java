@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
@@ -18,6 +20,8 @@ import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.Figure;
 import kontor.kernel.port.Store.Page;
+import kontor.kernel.where.Breakdown;
+import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
@@ -26,6 +30,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
+import kontor.store.advice.WastefulQueries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +44,15 @@ final class PersonalRows {
     private final NounModel noun;
     private final Layout layout;
     private final Seals seals;
+    private final WastefulQueries wasteful;
+    private long decrypted;
 
-    PersonalRows(Queries store, NounModel noun, Layout layout, Seals seals) {
+    PersonalRows(Queries store, NounModel noun, Layout layout, Seals seals, WastefulQueries wasteful) {
         this.store = store;
         this.noun = noun;
         this.layout = layout;
         this.seals = seals;
+        this.wasteful = wasteful;
     }
 
     NounModel noun() {
@@ -76,6 +84,7 @@ final class PersonalRows {
 
     private Page<EntityRow> unsealed(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         var page = await(store.rows(noun.name(), where, sort, limit, cursor));
+        decrypted += page.items().size();
         var unsealer = new Unsealer(seals);
         return new Page<>(
                 page.items().stream().map(row -> unsealer.row(noun, row)).toList(), page.cursor());
@@ -97,6 +106,12 @@ final class PersonalRows {
     }
 
     Page<EntityRow> rows(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
+        var page = page(where, sort, limit, cursor);
+        report(where, sort, page.items().size());
+        return page;
+    }
+
+    private Page<EntityRow> page(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         if (sort.stream().anyMatch(one -> layout.covers(one.field()))) {
             return sorted(where, sort, limit, cursor);
         }
@@ -209,16 +224,12 @@ final class PersonalRows {
             rows.forEach(row -> ids.add(row.id()));
             return ids.size() < limit;
         });
+        report(where, List.of(), ids.size());
         return ids.subList(0, Math.min(limit, ids.size()));
     }
 
     long count(Filter where) {
-        var count = new long[1];
-        scan(where, rows -> {
-            count[0] += rows.size();
-            return true;
-        });
-        return count[0];
+        return subtotals(where, new Breakdown(List.of(), List.of()), _ -> {});
     }
 
     boolean isPersonal(Aggregation aggregation) {
@@ -228,12 +239,29 @@ final class PersonalRows {
 
     List<Figure> aggregate(Filter where, Aggregation aggregation, int limit) {
         var tally = new Tally(noun, aggregation);
+        subtotals(where, tally.breakdown(), tally::include);
+        return tally.figures(limit);
+    }
+
+    /** Passes on a subtotal for each matching row, and returns their number. */
+    long subtotals(Filter where, Breakdown what, Consumer<Subtotal> parts) {
+        var count = new AtomicLong();
         scan(where, rows -> {
-            rows.forEach(row -> tally.add(
-                    aggregation.by() == null ? null : tally.group(value(row, aggregation.by())),
-                    aggregation.field() == null ? null : value(row, aggregation.field())));
+            rows.forEach(row -> parts.accept(what.of(field -> value(row, field))));
+            count.addAndGet(rows.size());
             return true;
         });
-        return tally.figures(limit);
+        report(where, List.of(), count.get());
+        return count.get();
+    }
+
+    private void report(Filter where, List<Sort<?>> sort, long returned) {
+        wasteful.watch(
+                        noun,
+                        where,
+                        sort,
+                        () -> "No index can help with a @Personal field, which is encrypted, unless it is @Unique"
+                                + " and compared for equality; narrow the query by an indexed field")
+                .ended(decrypted, returned);
     }
 }
