@@ -1,5 +1,6 @@
 package kontor.node;
 
+import kontor.store.personal.PersonalStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -34,6 +35,7 @@ final class Housekeeping implements AutoCloseable {
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("housekeeping").factory());
     private final JournalStore store;
+    private final PersonalStore personal;
     private final Supplier<Model> model;
     private final NodeEntry entry;
     private final StoredPause pause;
@@ -44,6 +46,7 @@ final class Housekeeping implements AutoCloseable {
     Housekeeping(NodeParts parts, NodeEntry entry, Duration retention, NodeMeters meters) {
         // Beneath the encryption, because no personal value matters here.
         this.store = parts.store().inner();
+        this.personal = parts.store();
         this.model = parts.deployments().live()::get;
         this.entry = entry;
         this.pause = parts.pause();
@@ -68,7 +71,20 @@ final class Housekeeping implements AutoCloseable {
     }
 
     void start() {
-        var _ = executor.scheduleWithFixedDelay(this::prune, 5, 60, TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(this::pass, 5, 60, TimeUnit.MINUTES);
+    }
+
+    private void pass() {
+        prune();
+        attempt("unique personal values could not be claimed", () -> personal.completeClaims(PekkoNode.CLOCK.instant()));
+    }
+
+    private static void attempt(String failure, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            LOG.warn("{}; this is retried", failure, e);
+        }
     }
 
     private void prune() {

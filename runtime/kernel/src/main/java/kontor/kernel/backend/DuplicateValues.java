@@ -1,5 +1,6 @@
 package kontor.kernel.backend;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,23 @@ public final class DuplicateValues {
         });
     }
 
+    /** Returns the entities that may have the value of a claim: its claimant, and those that are listed. */
+    public static CompletionStage<List<String>> holders(
+            Function<Claim, CompletionStage<Optional<String>>> claimants, Claim claim) {
+        return claimants.apply(claim).thenCombine(listed(claimants, claim),
+                (owner, listed) -> Stream.concat(owner.stream(), listed.stream()).toList());
+    }
+
+    private static CompletionStage<List<String>> listed(
+            Function<Claim, CompletionStage<Optional<String>>> claimants, Claim claim) {
+        var listed = new ArrayList<String>();
+        return Parallel.repeat(() -> claimants.apply(entry(claim, listed.size() + 1, "")).thenApply(id -> {
+                    id.ifPresent(listed::add);
+                    return id.isPresent();
+                }))
+                .thenApply(_ -> listed);
+    }
+
     /** Releases a claim, or passes it to an entity that still has its value. */
     static CompletionStage<Void> release(EntityRows rows, Claim claim) {
         return rows.claimant(entry(claim, 1, ""))
@@ -46,19 +64,13 @@ public final class DuplicateValues {
                         : rows.claim(departure(claim, claim.id()))
                                 .thenCompose(_ -> rows.claimant(claim))
                                 .thenCompose(owner -> owner.equals(Optional.of(claim.id()))
-                                        ? passOn(rows, claim)
+                                        ? listed(rows::claimant, claim).thenCompose(listed -> passOn(rows, claim, listed))
                                         : CompletableFuture.allOf()));
     }
 
     // An heir whose departure was lost in a crash has a left-over claim, which it releases when it is asked.
-    private static CompletionStage<Void> passOn(EntityRows rows, Claim claim) {
-        var listed = new ArrayList<String>();
-        return Parallel.repeat(
-                        () -> rows.claimant(entry(claim, listed.size() + 1, "")).thenApply(id -> {
-                            id.ifPresent(listed::add);
-                            return id.isPresent();
-                        }))
-                .thenCompose(_ -> Parallel.all(listed, Parallel.GENTLY, id -> rows.claimant(departure(claim, id))))
+    private static CompletionStage<Void> passOn(EntityRows rows, Claim claim, List<String> listed) {
+        return Parallel.all(listed, Parallel.GENTLY, id -> rows.claimant(departure(claim, id)))
                 .thenCompose(departed -> IntStream.range(0, listed.size())
                         .filter(i -> departed.get(i).isEmpty())
                         .mapToObj(listed::get)

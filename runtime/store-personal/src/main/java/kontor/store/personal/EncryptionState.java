@@ -1,5 +1,8 @@
 package kontor.store.personal;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that a {@link PersonalStore} shares with its {@code forPeople} view: the keys, the model, and the writes in flight. */
 final class EncryptionState {
+    /** Far longer than the other nodes take to pause for a release. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(4);
+
     private final JournalStore store;
     private final KeyCache keys;
     private final boolean ofNode;
@@ -27,6 +33,7 @@ final class EncryptionState {
     private final Set<ShardWriteQueue> creates = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Seals seals;
     private volatile @Nullable Model model;
+    private volatile Instant adoptedAt = Instant.MAX;
 
     EncryptionState(JournalStore store, PersonalSettings settings, boolean ofNode, @Nullable KeyMirror mirror) {
         this.store = store;
@@ -91,7 +98,7 @@ final class EncryptionState {
         return keys;
     }
 
-    void adopt(Model next, Store encrypting) {
+    void adopt(Model next) {
         begin(!next.personal().isEmpty());
         var current = seals;
         var fields = current == null ? null : new PersonalFields(store, next, current);
@@ -99,11 +106,22 @@ final class EncryptionState {
             Futures.await(settled());
             fields.refuseUnmarked();
         }
+        var inUse = fields != null && ofNode && (store.shared() || model != null) ? Futures.await(store.storedNouns()) : List.<String>of();
+        adoptedAt = Instant.MAX;
         store.adopt(StoredNouns.of(next));
         store.showInReports(Impersonal.nounsOf(next));
         model = next;
         if (fields != null && ofNode) {
-            fields.adopt(encrypting);
+            fields.adopt(noun -> noun.names().stream().anyMatch(inUse::contains));
+        }
+        adoptedAt = Instant.now();
+    }
+
+    void completeClaims(Instant now) {
+        var current = seals;
+        var newest = model;
+        if (current != null && newest != null && adoptedAt.isBefore(now.minus(ROLLOUT))) {
+            new PersonalFields(store, newest, current).completeClaims();
         }
     }
 

@@ -81,6 +81,8 @@ final class Forgetting {
             return UniqueValues.held(noun, new Unsealer(seals).entity(noun, stored)).stream()
                     .filter(value -> layout.covers(value.field())
                             && stored.state() != null
+                            // A value from before the field was personal remains, and so must its claim.
+                            && seals.isSealed(stored.state().path(value.field()).textValue())
                             && Persons.of(noun, id).equals(layout.personOf(value.field(), stored.state())))
                     .map(value -> UniqueValues.claim(noun, id, value, Long.MAX_VALUE))
                     .toList();

@@ -2,6 +2,16 @@ package kontor.store.personal;
 
 import static kontor.kernel.port.Futures.await;
 
+import kontor.kernel.personal.Persons;
+import kontor.kernel.port.Store.EntityRow;
+import java.util.Optional;
+import kontor.kernel.where.Matching;
+import kontor.kernel.backend.Parallel;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
+import java.time.temporal.ChronoUnit;
+import java.time.Duration;
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.Set;
@@ -25,6 +35,8 @@ import org.slf4j.LoggerFactory;
 final class PersonalFields {
     private static final Logger LOG = LoggerFactory.getLogger(PersonalFields.class);
     private static final String UNIQUE = " unique";
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+    private static final int LOGGED_PAGES = 20;
 
     private final JournalStore store;
     private final Model model;
@@ -86,32 +98,57 @@ final class PersonalFields {
     /**
      * Records the release's personal fields, and claims the values of those that have become unique. The tables must already be migrated
      * to the release.
+     *
+     * @param hasOtherWriters whether another release, which makes no such claims, may still write a noun's rows
      */
-    void adopt(Store encrypting) {
+    void adopt(Predicate<NounModel> hasOtherWriters) {
         var next = new TreeSet<>(before);
+        var began = Instant.now().minus(MAX_CLOCK_SKEW).truncatedTo(ChronoUnit.SECONDS);
         for (var noun : model.nouns()) {
-            var newlyUnique = new HashSet<String>();
             for (var field : noun.fields()) {
                 var name = name(noun, field);
+                var claimed = new FieldClaims(noun, field);
                 next.removeAll(Set.of(name, name + UNIQUE));
+                next.removeIf(entry -> entry.startsWith(claimed.prefix()));
                 if (isPersonal(noun, field)) {
                     next.add(name);
                     warn(noun, field);
-                    if (field.unique() && next.add(name + UNIQUE) && !before.contains(name + UNIQUE)) {
-                        newlyUnique.add(field.name());
+                }
+                if (isPersonal(noun, field) && field.unique()) {
+                    var until = claimed.completeUntil(before).filter(_ -> before.contains(name + UNIQUE));
+                    if (until.isPresent() || claimAll(claimed)) {
+                        next.add(claimed.entry(until.orElse(hasOtherWriters.test(noun) ? began : Instant.MAX)));
                     }
+                    next.add(name + UNIQUE);
                 }
             }
-            claim(noun, newlyUnique, encrypting);
         }
         seals.keys().registry().recordFields(next);
+    }
+
+    /** Claims the values that another release has written during and after {@link #adopt}. It must have stopped writing. */
+    void completeClaims() {
+        var next = new TreeSet<>(before);
+        for (var noun : model.nouns()) {
+            for (var field : noun.fields()) {
+                var claimed = new FieldClaims(noun, field);
+                if (isPersonal(noun, field) && field.unique()) {
+                    claimed.completeUntil(before).filter(Instant.MAX::isAfter).ifPresent(until -> {
+                        claim(claimed, FieldClaims.writtenSince(until));
+                        next.remove(claimed.entry(until));
+                        next.add(claimed.entry(Instant.MAX));
+                    });
+                }
+            }
+        }
+        seals.keys().registry().replaceFields(before, next);
     }
 
     private void warn(NounModel noun, FieldShape field) {
         if (before.contains(name(noun, field))) {
             return;
         }
-        if (field.indexed() && !PersonalData.holdsCopies(noun)) {
+        if (field.indexed() && !field.unique() && !PersonalData.holdsCopies(noun)) {
             LOG.warn(
                     "{}.{} is personal, so it has no index: a condition on it reads every row",
                     noun.name(),
@@ -126,35 +163,57 @@ final class PersonalFields {
         }
     }
 
-    private void claim(NounModel noun, Set<String> fields, Store encrypting) {
-        var layout = model.personal().ofNoun(noun.name());
-        if (layout == null || fields.isEmpty()) {
-            return;
+    // A lost key must not keep the node from starting: its person could then not be erased.
+    private boolean claimAll(FieldClaims claimed) {
+        var name = name(claimed.noun(), claimed.field());
+        try {
+            claim(claimed, Filter.EVERY);
+            return true;
+        } catch (KontorException e) {
+            if (!Code.PERSON_KEY_MISSING.is(e.code()) || !before.contains(name + UNIQUE)) {
+                throw e;
+            }
+            LOG.warn("a condition on {} reads every row until the next start: {}", name, e.toString());
+            return false;
         }
+    }
+
+    private void claim(FieldClaims claimed, Filter where) {
+        var noun = claimed.noun();
+        var field = claimed.field();
+        var layout = Objects.requireNonNull(model.personal().ofNoun(noun.name()), "the field is personal");
         var duplicates = new DuplicateValues(store::claim);
-        new PersonalRows(store, noun, layout, seals).scan(Filter.EVERY, rows -> {
-            for (var row : rows) {
-                UniqueValues.held(noun, row.entity()).stream()
-                        .filter(value -> fields.contains(value.field()))
-                        .map(value -> UniqueValues.claim(
-                                noun, row.id(), value, row.entity().version()))
-                        .forEach(claim -> await(encrypting.claim(claim)).ifPresent(owner -> {
-                            LOG.warn(
-                                    "{} '{}' and '{}' have the same {}, which is unique; change one of the two",
-                                    noun.name(),
-                                    row.id(),
-                                    owner,
-                                    claim.field());
-                            await(duplicates.add(digested(seals.keys(), noun, claim)));
-                        }));
+        var pages = new AtomicLong();
+        new PersonalRows(store, noun, layout, seals).scan(where, rows -> {
+            var claims = rows.stream()
+                    .filter(row -> !Matching.at(row.entity().state(), field.name()).isNull()
+                            && !isErased(claimed, row))
+                    .map(row -> claimed.claim(seals.keys(), row.id(), Matching.at(row.entity().state(), field.name()), row.entity().version()))
+                    .toList();
+            var owners = await(Parallel.all(claims, Parallel.GENTLY, store::claimant));
+            for (int i = 0; i < claims.size(); i++) {
+                if (!owners.get(i).equals(Optional.of(claims.get(i).id()))) {
+                    claim(claims.get(i), duplicates);
+                }
+            }
+            if (pages.incrementAndGet() % LOGGED_PAGES == 0 && !rows.isEmpty()) {
+                LOG.info("the values of {}.{} are claimed up to '{}'", noun.name(), field.name(), rows.getLast().id());
             }
             return true;
         });
     }
 
-    /** Returns the claim of a personal value as it is stored. */
-    static Store.Claim digested(KeyCache keys, NounModel noun, Store.Claim claim) {
-        var digest = keys.stored().digest(noun.firstName() + "\u0000" + claim.value());
-        return new Store.Claim(claim.noun(), claim.field(), digest, claim.id(), claim.version());
+    private boolean isErased(FieldClaims claimed, EntityRow row) {
+        return Matching.at(row.entity().state(), claimed.field().name()).equals(claimed.erased())
+                && seals.keys().isKnownAsForgotten(Persons.of(claimed.noun(), row.id()));
+    }
+
+    private void claim(Store.Claim claim, DuplicateValues duplicates) {
+        await(store.claim(claim)).ifPresent(owner -> {
+            LOG.warn(
+                    "{} '{}' and '{}' have the same {}, which is unique; change one of the two",
+                    claim.noun(), claim.id(), owner, claim.field());
+            await(duplicates.add(claim));
+        });
     }
 }

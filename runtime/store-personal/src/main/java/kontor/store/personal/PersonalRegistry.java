@@ -83,6 +83,11 @@ final class PersonalRegistry {
         append(FIELDS, String.join("\n", next), () -> !fields.equals(next));
     }
 
+    /** Like {@link #recordFields}, unless another node has changed them. */
+    void replaceFields(Set<String> before, Set<String> next) {
+        append(FIELDS, String.join("\n", next), () -> fields.equals(before) && !fields.equals(next));
+    }
+
     void recordForgotten(String name, BooleanSupplier isNew) {
         append(FORGOTTEN, name, isNew);
     }

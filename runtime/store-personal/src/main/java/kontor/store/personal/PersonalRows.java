@@ -29,7 +29,7 @@ import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries on a noun with personal fields. The underlying store cannot compare those fields, so it applies only the other conditions; the
+ * Queries on a noun with personal fields. The underlying store cannot compare those fields, so it applies a {@link PlainFilter}; the
  * rows that pass are decrypted and tested here. All calls block.
  */
 final class PersonalRows {
@@ -65,13 +65,7 @@ final class PersonalRows {
     }
 
     private Filter plainPart(Filter filter) {
-        return new Filter.All(conjuncts(filter).filter(one -> !isPersonal(one)).toList());
-    }
-
-    private static Stream<Filter> conjuncts(Filter filter) {
-        return filter instanceof Filter.All(var all)
-                ? all.stream().flatMap(PersonalRows::conjuncts)
-                : Stream.of(filter);
+        return new PlainFilter(store, noun, layout, seals.keys()).of(filter);
     }
 
     private Page<EntityRow> unsealed(Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
@@ -87,9 +81,10 @@ final class PersonalRows {
 
     /** Passes the matching rows to a visitor, a page at a time in the order of their ids, for as long as it returns true. */
     void scan(Filter where, Predicate<List<EntityRow>> visitor) {
+        var plain = plainPart(where);
         String cursor = null;
         do {
-            var page = unsealed(plainPart(where), List.of(), PAGE, cursor);
+            var page = unsealed(plain, List.of(), PAGE, cursor);
             var continues = visitor.test(
                     page.items().stream().filter(row -> matches(where, row)).toList());
             cursor = continues ? page.cursor() : null;
@@ -107,10 +102,11 @@ final class PersonalRows {
     // matches is read again with a smaller limit.
     private Page<EntityRow> filtered(Filter where, List<Sort<?>> sort, int limit, @Nullable String first) {
         var found = new ArrayList<EntityRow>();
+        var plain = plainPart(where);
         var cursor = first;
         int size = PAGE;
         while (true) {
-            var piece = unsealed(plainPart(where), sort, size, cursor);
+            var piece = unsealed(plain, sort, size, cursor);
             var page = PageItems.ofRows(limit);
             found.forEach(page::add);
             int fitting = 0;

@@ -126,7 +126,7 @@ public final class PersonalStore extends ForwardingStore {
     /** Refused with KON-1722, KON-3603 or KON-3608 before a table is changed. */
     @Override
     public void adopt(Model model) {
-        encryption.adopt(model, this);
+        encryption.adopt(model);
     }
 
     /** Not supported: without the verbs, personal values in messages would be stored unencrypted. */
@@ -400,12 +400,17 @@ public final class PersonalStore extends ForwardingStore {
         return inner.release(digested(claim));
     }
 
+    /** Claims the personal values that the previous release has written while their field became unique. Blocks. */
+    public void completeClaims(Instant now) {
+        encryption.completeClaims(now);
+    }
+
     private Claim digested(Claim claim) {
         var rows = rowsOf(claim.noun());
         if (rows == null || !rows.layout().covers(claim.field())) {
             return claim;
         }
-        return PersonalFields.digested(encryption.keys(), rows.noun(), claim);
+        return FieldClaims.digested(encryption.keys(), rows.noun(), claim);
     }
 
     // --- vectors
