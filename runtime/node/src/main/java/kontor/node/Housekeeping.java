@@ -1,6 +1,5 @@
 package kontor.node;
 
-import kontor.store.personal.PersonalStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -20,10 +19,13 @@ import kontor.kernel.release.DoubtfulWaits;
 import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
+import kontor.node.config.NodeConfig;
 import kontor.node.restore.EarlierPruning;
 import kontor.node.restore.StoredPause;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.MessageKeys;
+import kontor.store.personal.PersonalStore;
 import kontor.store.personal.SealedResults;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ final class Housekeeping implements AutoCloseable {
             Thread.ofPlatform().daemon().name("housekeeping").factory());
     private final JournalStore store;
     private final PersonalStore personal;
+    private final MessageKeys keys;
     private final Supplier<Model> model;
     private final NodeEntry entry;
     private final StoredPause pause;
@@ -43,16 +46,18 @@ final class Housekeeping implements AutoCloseable {
     private final NodeMeters meters;
 
     /** Warns of what an earlier version may have deleted. */
-    Housekeeping(NodeParts parts, NodeEntry entry, Duration retention, NodeMeters meters) {
+    Housekeeping(NodeParts parts, NodeEntry entry, NodeConfig config, NodeMeters meters) {
         // Beneath the encryption, because no personal value matters here.
         this.store = parts.store().inner();
         this.personal = parts.store();
+        this.keys =
+                personal.messageKeys(config.site().shards(), parts.ownership().hasSeparateKeys());
         this.model = parts.deployments().live()::get;
         this.entry = entry;
         this.pause = parts.pause();
         this.cleanUp = new CleanUp(store, model, Thread::startVirtualThread);
         this.meters = meters;
-        var before = PekkoNode.CLOCK.instant().minus(retention);
+        var before = PekkoNode.CLOCK.instant().minus(config.retention());
         measure(before);
         if (parts.followsEarlierVersion()) {
             // Again, because its nodes could prune until this one joined them.
@@ -76,7 +81,17 @@ final class Housekeeping implements AutoCloseable {
 
     private void pass() {
         prune();
-        attempt("unique personal values could not be claimed", () -> personal.completeClaims(PekkoNode.CLOCK.instant()));
+        attempt(
+                "unique personal values could not be claimed",
+                () -> personal.completeClaims(PekkoNode.CLOCK.instant()));
+        attempt("unused keys could not be removed", this::removeKeys);
+    }
+
+    private void removeKeys() {
+        int removed = pause.state().paused() ? 0 : keys.sweep(PekkoNode.dueUntil(), entry.graceOfKeys());
+        if (removed > 0) {
+            LOG.info("removed {} unused keys of deleted messages", removed);
+        }
     }
 
     private static void attempt(String failure, Runnable work) {
@@ -92,7 +107,7 @@ final class Housekeeping implements AutoCloseable {
             if (!pause.state().paused()) {
                 var retention = entry.retention();
                 var before = PekkoNode.dueUntil().minus(retention);
-                long pruned = cleanUp.run(before);
+                long pruned = cleanUp.run(before, messages -> keys.note(messages, PekkoNode.dueUntil()));
                 SealedResults.sweep(store);
                 measure(before);
                 if (pruned > 0) {

@@ -141,7 +141,7 @@ public final class KontorNode implements AutoCloseable {
             var parts = NodeParts.open(config, candidate, meters, paused, opened, entry);
             var store = parts.store();
             var deployments = parts.deployments();
-            var housekeeping = new Housekeeping(parts, entry, config.retention(), meters);
+            var housekeeping = new Housekeeping(parts, entry, config, meters);
             var signatures = new TaskSignatures(StoreSecret.signer(store.plain()));
             var series = new RaisedSeries(store, parts.pause());
             var pekko = PekkoNode.start(

@@ -109,6 +109,10 @@ final class NodeEntry implements AutoCloseable {
         return shared.longest(SharedSettings.RETENTION, joining.others());
     }
 
+    Duration graceOfKeys() {
+        return shared.longest(SharedSettings.KEYS_GRACE, joining.others());
+    }
+
     /** Whether unused files are left to other nodes, which keep them longer or have a better clock. */
     boolean leavesUnusedFiles() {
         return joining.clock().trouble() != null

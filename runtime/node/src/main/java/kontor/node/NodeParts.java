@@ -1,5 +1,6 @@
 package kontor.node;
 
+import java.io.IOException;
 import java.util.Deque;
 import kontor.ingress.NodeMeters;
 import kontor.ingress.access.Keys;
@@ -16,6 +17,7 @@ import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.MessageKeys;
 import kontor.store.personal.PersonalStore;
 import kontor.store.spi.NodeWatch;
 import org.slf4j.Logger;
@@ -53,6 +55,9 @@ record NodeParts(
         opened.push(store::close);
         awaitContact(config, store);
         boolean followsEarlierVersion = new EarlierPruning(store).noteBeforeStart(config.retention());
+        if (followsEarlierVersion && !ownership.hasSeparateKeys()) {
+            keepKeysForEarlierSnapshots(config);
+        }
         var presence = NodePresence.announce(store);
         opened.push(presence::close);
         var keys = JournalKeyRing.keysOfNode(config, store);
@@ -96,6 +101,15 @@ record NodeParts(
                 webhooks,
                 pause,
                 followsEarlierVersion);
+    }
+
+    // An earlier version leaves no record of the snapshots that it takes.
+    private static void keepKeysForEarlierSnapshots(NodeConfig config) {
+        try {
+            MessageKeys.keepForSnapshots(config.personalKeys());
+        } catch (IOException e) {
+            LOG.warn("unused keys are not kept for older snapshot files until you take the next one: {}", e.toString());
+        }
     }
 
     private static void awaitContact(NodeConfig config, JournalStore store) {

@@ -19,6 +19,7 @@ import kontor.sdk.spi.Code;
 final class SharedSettings {
     static final String RETENTION = "retention";
     static final String FILES_GRACE = "files.grace";
+    static final String KEYS_GRACE = "personal.grace";
 
     /**
      * A node of 0.3.0 would delete messages that runs still need, but applies the longest {@link #RETENTION} that a member announces. So
@@ -60,6 +61,7 @@ final class SharedSettings {
                 "a node in development simulates payments, shipments and language models");
         own.put(RETENTION, config.retention().toString());
         own.put(FILES_GRACE, config.source().duration(FILES_GRACE).toString());
+        own.put(KEYS_GRACE, config.source().duration(KEYS_GRACE).toString());
         COMPARED.forEach(key -> own.put(key, hashed(config.source().text(key))));
         config.provisions().sql().forEach((name, source) -> {
             require(
@@ -159,7 +161,7 @@ final class SharedSettings {
                         + ". Configure this node like the others; to change the setting, stop all nodes first");
     }
 
-    /** Returns the longest time that any member has for {@link #RETENTION} or {@link #FILES_GRACE}: no node deletes what another would keep. */
+    /** Returns the longest time that any member has for {@link #RETENTION} or a grace: no node deletes what another would keep. */
     Duration longest(String key, List<Announcement> others) {
         return Stream.concat(Stream.of(own), others.stream().map(SharedSettings::settingsOf))
                 .map(settings -> settings.get(key))

@@ -19,6 +19,7 @@ import kontor.node.restore.BackupSource.Snapshot;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.content.FileCopies;
+import kontor.store.personal.MessageKeys;
 
 /** The backup of an embedded store into a file, for {@code ./kontor backup FILE}. */
 record SnapshotBackup(NodeConfig config, Snapshot snapshot) {
@@ -56,9 +57,21 @@ record SnapshotBackup(NodeConfig config, Snapshot snapshot) {
     }
 
     private Outcome rows() throws IOException {
+        var outcome = keepKeys();
         config.store().backup(config.site(), snapshot.file());
         snapshot.databases().clear();
-        return Outcome.COPIED;
+        return outcome;
+    }
+
+    // Before the rows are read, since the node may be deleting some of them. A full disk must not prevent a backup.
+    private Outcome keepKeys() {
+        try {
+            MessageKeys.keepForSnapshots(config.personalKeys());
+            return Outcome.COPIED;
+        } catch (IOException e) {
+            return new Copied(List.of("the key folder cannot be written (" + e
+                    + "), so it may not keep the keys of deleted messages for this backup; copy it now"));
+        }
     }
 
     // Erasure never reaches a snapshot, so a key in it would keep its person readable.

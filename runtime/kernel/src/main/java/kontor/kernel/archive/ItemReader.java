@@ -83,7 +83,8 @@ public final class ItemReader {
         }
     }
 
-    private void slots(int first, ItemSink sink) {
+    /** Passes on the slots of a shard and of all later ones. */
+    public void slots(int first, ItemSink sink) {
         for (int shard = first; shard < shards; shard++) {
             ShardItems.slots(backend, shard).forEach(sink::add);
             ShardItems.delayed(backend, shard, Instant.MIN, Instant.MAX).forEach(sink::add);

@@ -3,6 +3,7 @@ package kontor.kernel.backend;
 import static kontor.kernel.port.Futures.await;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.model.Model;
@@ -34,10 +36,15 @@ public final class CleanUp {
 
     /** Makes a pass over the messages before an instant, and returns the number that it has deleted. Blocks. */
     public long run(Instant before) {
+        return run(before, _ -> {});
+    }
+
+    /** Like {@link #run(Instant)}, and shows each batch to {@code deleting} first, which may block. */
+    public long run(Instant before, Consumer<Collection<PrunePlan.Old>> deleting) {
         var model = newest.get();
         var found = RetentionHolds.find(store, model, before, holds);
         holds = found.all();
-        return await(store.prune(new Plan(model, before, found)));
+        return await(store.prune(new Plan(model, before, found, deleting)));
     }
 
     /** Returns the holds of the last pass. */
@@ -49,13 +56,15 @@ public final class CleanUp {
         private final Model model;
         private final Instant before;
         private final RetentionHolds found;
+        private final Consumer<Collection<Old>> deleting;
         private final Map<String, Instant> held = new HashMap<>();
         private Pruned recorded = Pruned.NONE;
 
-        Plan(Model model, Instant before, RetentionHolds found) {
+        Plan(Model model, Instant before, RetentionHolds found, Consumer<Collection<Old>> deleting) {
             this.model = model;
             this.before = before;
             this.found = found;
+            this.deleting = deleting;
             for (var hold : found.all()) {
                 model.lineage()
                         .spellings(hold.type())
@@ -87,6 +96,7 @@ public final class CleanUp {
                 record(free.stream()
                         .collect(Collectors.toMap(
                                 Old::type, Old::accepted, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder()))));
+                deleting.accept(free);
                 return candidates.keySet().stream()
                         .filter(key -> free.contains(candidates.get(key)))
                         .toList();

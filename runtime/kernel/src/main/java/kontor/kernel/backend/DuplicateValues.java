@@ -1,6 +1,5 @@
 package kontor.kernel.backend;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kontor.kernel.message.Ids;
 import kontor.kernel.port.Store.Claim;
 import org.jetbrains.annotations.ApiStatus;
@@ -42,17 +42,23 @@ public final class DuplicateValues {
     /** Returns the entities that may have the value of a claim: its claimant, and those that are listed. */
     public static CompletionStage<List<String>> holders(
             Function<Claim, CompletionStage<Optional<String>>> claimants, Claim claim) {
-        return claimants.apply(claim).thenCombine(listed(claimants, claim),
-                (owner, listed) -> Stream.concat(owner.stream(), listed.stream()).toList());
+        return claimants
+                .apply(claim)
+                .thenCombine(
+                        listed(claimants, claim),
+                        (owner, listed) ->
+                                Stream.concat(owner.stream(), listed.stream()).toList());
     }
 
     private static CompletionStage<List<String>> listed(
             Function<Claim, CompletionStage<Optional<String>>> claimants, Claim claim) {
         var listed = new ArrayList<String>();
-        return Parallel.repeat(() -> claimants.apply(entry(claim, listed.size() + 1, "")).thenApply(id -> {
-                    id.ifPresent(listed::add);
-                    return id.isPresent();
-                }))
+        return Parallel.repeat(() -> claimants
+                        .apply(entry(claim, listed.size() + 1, ""))
+                        .thenApply(id -> {
+                            id.ifPresent(listed::add);
+                            return id.isPresent();
+                        }))
                 .thenApply(_ -> listed);
     }
 
@@ -64,7 +70,8 @@ public final class DuplicateValues {
                         : rows.claim(departure(claim, claim.id()))
                                 .thenCompose(_ -> rows.claimant(claim))
                                 .thenCompose(owner -> owner.equals(Optional.of(claim.id()))
-                                        ? listed(rows::claimant, claim).thenCompose(listed -> passOn(rows, claim, listed))
+                                        ? listed(rows::claimant, claim)
+                                                .thenCompose(listed -> passOn(rows, claim, listed))
                                         : CompletableFuture.allOf()));
     }
 

@@ -2,6 +2,7 @@ package kontor.kernel.personal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -104,6 +105,14 @@ public final class PersonalData {
     Layout ofAnswer(String type) {
         var verb = words.verb(type);
         return verb == null ? null : answers.get(verb.name());
+    }
+
+    /** Returns the names under which a message from any source may have a key of its own. */
+    @ApiStatus.Internal
+    public List<String> ownKeysOf(String type, String id, Instant accepted) {
+        return words.verb(type) != null && ofPayload(type) == null
+                ? List.of()
+                : List.of(Persons.key(Persons.anonymous(id)), Persons.key(Persons.anonymous(id, accepted)));
     }
 
     /** Whether an entity of this noun is a person, who can be forgotten. */

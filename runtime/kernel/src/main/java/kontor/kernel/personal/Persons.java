@@ -62,8 +62,12 @@ public final class Persons {
     static String anonymous(Message message) {
         // A rule's message has an id of its own, and is stamped again when it arrives.
         return message.source().equals(Message.RUNS)
-                ? ANONYMOUS + Ids.hash("message", message.id())
+                ? anonymous(message.id())
                 : anonymous(message.id(), message.accepted());
+    }
+
+    static String anonymous(String messageOfRule) {
+        return ANONYMOUS + Ids.hash("message", messageOfRule);
     }
 
     static String anonymous(String message, Instant accepted) {

@@ -207,6 +207,11 @@ public final class StorageOwnership implements AutoCloseable {
         return config.personalKeys().guardedBy(() -> require(StorageKind.KEYS));
     }
 
+    /** Whether the keys are outside the store's data folder or schema. */
+    public boolean hasSeparateKeys() {
+        return StorageKind.KEYS.of(config, "", () -> false).isPresent();
+    }
+
     private void require(StorageKind kind) {
         var claim = claims.get(kind);
         if (claim != null) {

@@ -77,6 +77,22 @@ public abstract class KeyStorageContract {
     }
 
     @Test
+    void removingKeysLeavesOtherKeysTombstonesAndLinksAsTheyAre() {
+        var storage = withRoot();
+        List.of(ADA, MESSAGE).forEach(name -> storage.add(name, () -> bytes("key")));
+        storage.link(ADA, MESSAGE);
+        storage.destroy(BOB);
+        assertThat(storage.existing(List.of(BOB, MESSAGE, Ids.hash("none")))).containsExactly(MESSAGE);
+
+        storage.remove(List.of(BOB, MESSAGE));
+
+        assertThat(storage.has(KeyFile.key(ADA))).isTrue();
+        assertThat(storage.has(KeyFile.tombstone(BOB))).isTrue();
+        assertThat(storage.has(KeyFile.tombstone(MESSAGE))).isFalse();
+        assertThat(storage.linked(ADA)).containsExactly(MESSAGE);
+    }
+
+    @Test
     void nodesThatMeetAPersonAtOnceAgreeOnOneKey() {
         withRoot();
         var nodes = nodes();

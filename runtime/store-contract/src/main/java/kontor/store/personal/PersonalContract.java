@@ -159,6 +159,8 @@ public abstract class PersonalContract extends Guests {
             assertThat(nearest(store, 1, 0.1f)).containsExactly("a", "b");
             assertThat(await(store.ids("Guest", Filters.parse(Json.parse("{\"debt\":12.5}"), GUEST), "a", 5)))
                     .containsExactly("b");
+            var named = Filters.parse(Json.parse("{\"$or\":[{\"name\":\"Bob\"},{\"name\":\"Nobody\"}]}"), GUEST);
+            assertThat(await(store.ids("Guest", named, null, 5))).containsExactly("b");
             assertThat(await(store.aggregate("Guest", Filter.EVERY, total, 1))
                             .getFirst()
                             .value())

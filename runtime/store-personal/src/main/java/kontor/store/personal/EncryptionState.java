@@ -14,9 +14,10 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
 import kontor.kernel.personal.Impersonal;
 import kontor.kernel.port.Futures;
-import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.journal.CommitWatch;
 import kontor.store.journal.JournalStore;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,19 @@ final class EncryptionState {
         return keys;
     }
 
+    /** Whether the store can be read as items. Only such a store is sure to name the claimant of a value. */
+    boolean hasArchive() {
+        try {
+            var _ = store.archive();
+            return true;
+        } catch (KontorException e) {
+            if (!Code.NOT_SUPPORTED.is(e.code())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     void adopt(Model next) {
         begin(!next.personal().isEmpty());
         var current = seals;
@@ -106,13 +120,15 @@ final class EncryptionState {
             Futures.await(settled());
             fields.refuseUnmarked();
         }
-        var inUse = fields != null && ofNode && (store.shared() || model != null) ? Futures.await(store.storedNouns()) : List.<String>of();
+        var inUse = fields != null && ofNode && (store.shared() || model != null)
+                ? Futures.await(store.storedNouns())
+                : List.<String>of();
         adoptedAt = Instant.MAX;
         store.adopt(StoredNouns.of(next));
         store.showInReports(Impersonal.nounsOf(next));
         model = next;
         if (fields != null && ofNode) {
-            fields.adopt(noun -> noun.names().stream().anyMatch(inUse::contains));
+            fields.adopt(hasArchive(), noun -> noun.names().stream().anyMatch(inUse::contains));
         }
         adoptedAt = Instant.now();
     }

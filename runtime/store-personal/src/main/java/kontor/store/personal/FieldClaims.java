@@ -1,6 +1,5 @@
 package kontor.store.personal;
 
-import kontor.kernel.model.Shape;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.Shape;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.port.Store;
 import kontor.kernel.where.Filter;
@@ -54,7 +54,10 @@ record FieldClaims(NounModel noun, FieldShape field) {
     /** Returns the claim of a value that is not null, as it is stored. */
     Store.Claim claim(KeyCache keys, String id, JsonNode value, long version) {
         var entity = new EntityState(1, null, null, false, Json.object().set(field.name(), value), "");
-        return digested(keys, noun, UniqueValues.claim(noun, id, UniqueValues.held(noun, entity).getFirst(), version));
+        return digested(
+                keys,
+                noun,
+                UniqueValues.claim(noun, id, UniqueValues.held(noun, entity).getFirst(), version));
     }
 
     /** Returns the claim of a personal value as it is stored. */

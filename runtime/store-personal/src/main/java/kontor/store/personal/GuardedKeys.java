@@ -67,6 +67,11 @@ record GuardedKeys(KeyStorage storage, Runnable requireOwner) implements KeyStor
     }
 
     @Override
+    public List<String> existing(Collection<String> names) {
+        return storage.existing(names);
+    }
+
+    @Override
     public Optional<byte[]> find(String name) {
         return storage.find(name);
     }
@@ -74,6 +79,12 @@ record GuardedKeys(KeyStorage storage, Runnable requireOwner) implements KeyStor
     @Override
     public Optional<byte[]> add(String name, Supplier<byte[]> fresh) {
         return storage.add(name, fresh);
+    }
+
+    @Override
+    public void remove(Collection<String> names) {
+        requireOwner.run();
+        storage.remove(names);
     }
 
     @Override

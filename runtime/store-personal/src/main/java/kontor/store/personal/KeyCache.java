@@ -3,6 +3,7 @@ package kontor.store.personal;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.crypto.tink.Aead;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -18,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.port.Futures;
 import kontor.sdk.KontorException;
@@ -81,7 +83,7 @@ final class KeyCache implements AutoCloseable {
         this.ofNode = ofNode;
         this.fileOwners = new FileOwners(journal);
         this.spent = new SpentKeys(journal, this::isForgotten);
-        this.registry = new PersonalRegistry(journal, this::onForgotten);
+        this.registry = new PersonalRegistry(journal, this::onForgotten, cache::clear);
         renew();
     }
 
@@ -314,6 +316,21 @@ final class KeyCache implements AutoCloseable {
             var names = unfinished.stream().limit(CHECKED_AT_ONCE).toList();
             stored().undestroyed(names).forEach(this::destroy);
             names.forEach(unfinished::remove);
+        }
+    }
+
+    /** Deletes keys that encrypt nothing, here and in the caches of all nodes. The backup keeps them for its older moments. */
+    void remove(Collection<String> names) {
+        if (names.isEmpty()) {
+            return;
+        }
+        if (mirror != null) {
+            mirror.flush();
+        }
+        try {
+            Parallel.chunks(names.stream().sorted().toList(), CHECKED_AT_ONCE).forEach(stored()::remove);
+        } finally {
+            registry.recordRemoval();
         }
     }
 

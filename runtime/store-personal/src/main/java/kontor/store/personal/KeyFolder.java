@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -138,6 +140,23 @@ final class KeyFolder implements KeyStorage {
                 create(KeyFile.tombstone(name), new byte[0]);
             }
             DurableFiles.wipe(path(KeyFile.key(name)));
+        });
+    }
+
+    // Not overwritten: without a tombstone, a backup that is reading the file would take the zeros for the key.
+    @Override
+    public void remove(Collection<String> names) {
+        change(() -> {
+            var oneOfEachFolder = new HashMap<Path, Path>();
+            for (var name : names) {
+                var file = path(KeyFile.key(name));
+                if (Files.deleteIfExists(file)) {
+                    oneOfEachFolder.put(file.resolveSibling(""), file);
+                }
+            }
+            for (var file : oneOfEachFolder.values()) {
+                PrivateFiles.syncName(file);
+            }
         });
     }
 

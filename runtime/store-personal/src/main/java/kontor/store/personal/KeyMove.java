@@ -24,7 +24,7 @@ public final class KeyMove {
     public KeyMove(PlainJournal journal, PersonalSettings from, PersonalSettings to) {
         this.from = from.storage().isEmpty() ? to : from;
         this.to = to;
-        var registry = new PersonalRegistry(journal, _ -> {});
+        var registry = new PersonalRegistry(journal, _ -> {}, () -> {});
         registry.catchUp();
         this.id = registry.folder();
     }

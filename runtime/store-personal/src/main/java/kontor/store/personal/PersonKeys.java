@@ -118,6 +118,10 @@ final class PersonKeys implements AutoCloseable {
         return storage.has(KeyFile.key(name));
     }
 
+    List<String> existing(Collection<String> names) {
+        return names.isEmpty() ? List.of() : storage.existing(names);
+    }
+
     boolean isDestroyed(String name) {
         return storage.has(KeyFile.tombstone(name));
     }
@@ -186,6 +190,11 @@ final class PersonKeys implements AutoCloseable {
             storage.destroy(name);
             return name;
         });
+    }
+
+    void remove(Collection<String> names) {
+        storage.requirePresent();
+        storage.remove(names);
     }
 
     /** Records that the key of a message is to be destroyed with that of a person. */

@@ -2,29 +2,27 @@ package kontor.store.personal;
 
 import static kontor.kernel.port.Futures.await;
 
-import kontor.kernel.personal.Persons;
-import kontor.kernel.port.Store.EntityRow;
-import java.util.Optional;
-import kontor.kernel.where.Matching;
-import kontor.kernel.backend.Parallel;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Objects;
-import java.time.temporal.ChronoUnit;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.HashSet;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import kontor.kernel.backend.DuplicateValues;
-import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.backend.Parallel;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.personal.PersonalData;
+import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.where.Filter;
+import kontor.kernel.where.Matching;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -99,9 +97,10 @@ final class PersonalFields {
      * Records the release's personal fields, and claims the values of those that have become unique. The tables must already be migrated
      * to the release.
      *
+     * @param namesClaimants whether the store's claims can be used for lookups
      * @param hasOtherWriters whether another release, which makes no such claims, may still write a noun's rows
      */
-    void adopt(Predicate<NounModel> hasOtherWriters) {
+    void adopt(boolean namesClaimants, Predicate<NounModel> hasOtherWriters) {
         var next = new TreeSet<>(before);
         var began = Instant.now().minus(MAX_CLOCK_SKEW).truncatedTo(ChronoUnit.SECONDS);
         for (var noun : model.nouns()) {
@@ -116,8 +115,10 @@ final class PersonalFields {
                 }
                 if (isPersonal(noun, field) && field.unique()) {
                     var until = claimed.completeUntil(before).filter(_ -> before.contains(name + UNIQUE));
-                    if (until.isPresent() || claimAll(claimed)) {
+                    if (namesClaimants && (until.isPresent() || claimAll(claimed))) {
                         next.add(claimed.entry(until.orElse(hasOtherWriters.test(noun) ? began : Instant.MAX)));
+                    } else if (!before.contains(name + UNIQUE)) {
+                        claim(claimed, Filter.EVERY);
                     }
                     next.add(name + UNIQUE);
                 }
@@ -186,9 +187,13 @@ final class PersonalFields {
         var pages = new AtomicLong();
         new PersonalRows(store, noun, layout, seals).scan(where, rows -> {
             var claims = rows.stream()
-                    .filter(row -> !Matching.at(row.entity().state(), field.name()).isNull()
-                            && !isErased(claimed, row))
-                    .map(row -> claimed.claim(seals.keys(), row.id(), Matching.at(row.entity().state(), field.name()), row.entity().version()))
+                    .filter(row ->
+                            !Matching.at(row.entity().state(), field.name()).isNull() && !isErased(claimed, row))
+                    .map(row -> claimed.claim(
+                            seals.keys(),
+                            row.id(),
+                            Matching.at(row.entity().state(), field.name()),
+                            row.entity().version()))
                     .toList();
             var owners = await(Parallel.all(claims, Parallel.GENTLY, store::claimant));
             for (int i = 0; i < claims.size(); i++) {
@@ -197,7 +202,11 @@ final class PersonalFields {
                 }
             }
             if (pages.incrementAndGet() % LOGGED_PAGES == 0 && !rows.isEmpty()) {
-                LOG.info("the values of {}.{} are claimed up to '{}'", noun.name(), field.name(), rows.getLast().id());
+                LOG.info(
+                        "the values of {}.{} are claimed up to '{}'",
+                        noun.name(),
+                        field.name(),
+                        rows.getLast().id());
             }
             return true;
         });
@@ -212,7 +221,10 @@ final class PersonalFields {
         await(store.claim(claim)).ifPresent(owner -> {
             LOG.warn(
                     "{} '{}' and '{}' have the same {}, which is unique; change one of the two",
-                    claim.noun(), claim.id(), owner, claim.field());
+                    claim.noun(),
+                    claim.id(),
+                    owner,
+                    claim.field());
             await(duplicates.add(claim));
         });
     }

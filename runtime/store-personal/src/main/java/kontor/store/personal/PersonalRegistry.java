@@ -5,6 +5,7 @@ import static kontor.kernel.port.Futures.await;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,19 +23,23 @@ final class PersonalRegistry {
     private static final String FOLDER = "folder";
     private static final String FIELDS = "fields";
     private static final String FORGOTTEN = "forgotten";
+    private static final String REMOVED = "removed";
     private static final int PAGE = 500;
 
     private final PlainJournal journal;
     private final Consumer<String> forgotten;
+    private final Runnable removed;
     private final ReentrantLock lock = new ReentrantLock();
     private long sequence;
+    private String removal = "";
     private volatile @Nullable String folder;
     private volatile Set<String> fields = Set.of();
 
-    /** Creates a registry that reports each destroyed key once, whichever node has recorded it. */
-    PersonalRegistry(PlainJournal journal, Consumer<String> forgotten) {
+    /** Creates a registry that reports each destroyed key and each removal of keys once, whichever node has recorded it. */
+    PersonalRegistry(PlainJournal journal, Consumer<String> forgotten, Runnable removed) {
         this.journal = journal;
         this.forgotten = forgotten;
+        this.removed = removed;
     }
 
     /** Returns the id of the key folder, or null if the store has never had personal data. */
@@ -67,6 +72,10 @@ final class PersonalRegistry {
             case FOLDER -> folder = text;
             case FIELDS -> fields = Set.copyOf(text.lines().toList());
             case FORGOTTEN -> forgotten.accept(text);
+            case REMOVED -> {
+                removal = text;
+                removed.run();
+            }
             default -> {
                 // An entry of a later release.
             }
@@ -90,6 +99,11 @@ final class PersonalRegistry {
 
     void recordForgotten(String name, BooleanSupplier isNew) {
         append(FORGOTTEN, name, isNew);
+    }
+
+    void recordRemoval() {
+        var id = UUID.randomUUID().toString();
+        append(REMOVED, id, () -> !removal.equals(id));
     }
 
     private void append(String kind, String text, BooleanSupplier isNeeded) {

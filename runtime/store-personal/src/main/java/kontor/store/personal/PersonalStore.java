@@ -108,6 +108,15 @@ public final class PersonalStore extends ForwardingStore {
         return new PersonalFiles(encryption);
     }
 
+    /**
+     * Returns the clean-up of the messages' keys.
+     *
+     * @param areSeparate whether the keys are outside the store's data folder or schema, so that a copy of that lacks them
+     */
+    public MessageKeys messageKeys(int shards, boolean areSeparate) {
+        return new MessageKeys(inner, encryption, shards, areSeparate);
+    }
+
     /** Returns the underlying store. */
     public JournalStore inner() {
         return inner;

@@ -1,6 +1,7 @@
 package kontor.store.personal;
 
 import static kontor.kernel.port.Futures.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import kontor.kernel.backend.DuplicateValues;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
-import kontor.kernel.model.Shape;
 import kontor.kernel.personal.Layout;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
@@ -67,7 +67,8 @@ final class PlainFilter {
             case Filter.Compare(var field, var operator, var value)
             when operator == (isNegated ? Operator.NE : Operator.EQ) -> among(field, List.of(value));
             case Filter.Compare(var field, var operator, var values)
-            when operator == (isNegated ? Operator.NIN : Operator.IN) -> among(field, values.valueStream().toList());
+            when operator == (isNegated ? Operator.NIN : Operator.IN) ->
+                among(field, values.valueStream().toList());
             case Filter.Compare _ -> Filter.EVERY;
         };
     }
@@ -80,7 +81,8 @@ final class PlainFilter {
     }
 
     private Filter any(List<Filter> filters, boolean isNegated) {
-        var any = filters.stream().map(one -> widened(one, isNegated)).distinct().toList();
+        var any =
+                filters.stream().map(one -> widened(one, isNegated)).distinct().toList();
         return any.contains(Filter.EVERY) ? Filter.EVERY : new Filter.Any(any);
     }
 
@@ -95,11 +97,16 @@ final class PlainFilter {
     private Filter among(FieldClaims field, List<JsonNode> values) {
         var until = field.completeUntil(keys.registry().fields()).orElse(null);
         var erased = field.erased();
-        if (until == null || values.stream().anyMatch(value -> !hasOneClaim(value) || Matching.equal(field.field().shape(), erased, value))) {
+        if (until == null
+                || values.stream()
+                        .anyMatch(value -> !hasOneClaim(value)
+                                || Matching.equal(field.field().shape(), erased, value))) {
             return Filter.EVERY;
         }
-        var claims = values.stream().map(value -> field.claim(keys, "", value, 0)).toList();
-        var found = await(Parallel.all(claims, Parallel.GENTLY, claim -> DuplicateValues.holders(store::claimant, claim)));
+        var claims =
+                values.stream().map(value -> field.claim(keys, "", value, 0)).toList();
+        var found =
+                await(Parallel.all(claims, Parallel.GENTLY, claim -> DuplicateValues.holders(store::claimant, claim)));
         var ids = new TreeSet<String>();
         for (int i = 0; i < claims.size(); i++) {
             var known = holders.computeIfAbsent(claims.get(i), _ -> new HashSet<>());
@@ -117,8 +124,10 @@ final class PlainFilter {
     private static boolean hasOneClaim(JsonNode operand) {
         if (operand instanceof MailAddress) {
             // A mark may combine with a letter in only one of its cases.
-            return kontor.sdk.MailAddress.isOne(operand.textValue()) && !COMBINING_MARK.matcher(operand.textValue()).find();
+            return kontor.sdk.MailAddress.isOne(operand.textValue())
+                    && !COMBINING_MARK.matcher(operand.textValue()).find();
         }
-        return operand.isTextual() || (operand.isNumber() && Math.abs((long) operand.decimalValue().scale()) <= MAX_SCALE);
+        return operand.isTextual()
+                || (operand.isNumber() && Math.abs((long) operand.decimalValue().scale()) <= MAX_SCALE);
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
@@ -43,10 +44,12 @@ final class Seals {
 
     private final KeyCache keys;
     private final String prefix;
+    private final Pattern inText;
 
     Seals(KeyCache keys, String folder) {
         this.keys = keys;
         this.prefix = "$personal:" + folder + ":";
+        this.inText = Pattern.compile(Pattern.quote(prefix) + "[0-9a-f,]++:[A-Za-z0-9+/]++");
     }
 
     KeyCache keys() {
@@ -171,6 +174,11 @@ final class Seals {
             collect(stored, names);
         }
         return names;
+    }
+
+    /** Returns the sealed values in a JSON text. */
+    List<String> within(String json) {
+        return inText.matcher(json).results().map(MatchResult::group).toList();
     }
 
     private void collect(JsonNode stored, Set<String> names) {

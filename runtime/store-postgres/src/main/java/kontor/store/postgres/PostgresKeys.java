@@ -219,6 +219,14 @@ final class PostgresKeys implements KeyStorage {
     }
 
     @Override
+    public List<String> existing(Collection<String> names) {
+        return read(session -> session.query(
+                "SELECT name FROM {schema}.person_keys WHERE name = ANY(?::text[]) AND key IS NOT NULL",
+                row -> row.getString(1),
+                (Object) names.toArray(String[]::new)));
+    }
+
+    @Override
     public Optional<byte[]> find(String name) {
         return row(name).flatMap(key -> key);
     }
@@ -260,6 +268,13 @@ final class PostgresKeys implements KeyStorage {
         if (due != null && System.nanoTime() - due >= 0) {
             unsample(UNSAMPLE_PAUSE);
         }
+    }
+
+    @Override
+    public void remove(Collection<String> names) {
+        recent.drop(names);
+        change("DELETE FROM {schema}.person_keys WHERE name = ANY(?::text[]) AND key IS NOT NULL", (Object)
+                names.toArray(String[]::new));
     }
 
     @Override

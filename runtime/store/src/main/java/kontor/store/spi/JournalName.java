@@ -12,6 +12,7 @@ public enum JournalName {
     JAR("kontor|jar"),
     KEYS("kontor|keys"),
     LINK_SECRET("kontor|link-secret"),
+    MESSAGE_KEYS("kontor|message-keys"),
     PAUSE("kontor|pause"),
     PERSONAL("personal"),
     POSITIONS("kontor|positions"),

@@ -49,6 +49,11 @@ public interface KeyStorage extends AutoCloseable {
 
     boolean has(KeyFile file);
 
+    /** Returns those of these names that have a key. */
+    default List<String> existing(Collection<String> names) {
+        return names.stream().filter(name -> has(KeyFile.key(name))).toList();
+    }
+
     /** Returns a key, unless it is missing or destroyed. */
     Optional<byte[]> find(String name);
 
@@ -57,6 +62,12 @@ public interface KeyStorage extends AutoCloseable {
 
     /** Leaves a tombstone in place of a key, which need not exist. Idempotent. */
     void destroy(String name);
+
+    /**
+     * Deletes keys that encrypt nothing, and leaves no tombstone. Tombstones and links stay. Idempotent. The default keeps the keys, which
+     * only costs space.
+     */
+    default void remove(Collection<String> names) {}
 
     /** Records that the key of a message is to be destroyed with that of a person. Idempotent. */
     void link(String person, String message);
