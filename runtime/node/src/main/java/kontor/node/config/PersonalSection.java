@@ -24,6 +24,10 @@ final class PersonalSection {
                             + " or personal.master-key-file has a key of fewer than " + MIN_KEY_LENGTH
                             + " characters; make one with: openssl rand -hex 32");
         }
+        if (source.duration("personal.grace").isNegative()) {
+            throw new KontorException(
+                    Code.INVALID_CONFIGURATION, "kontor.personal.grace is negative; give a period such as 90 days");
+        }
         var database = StoreProvider.all().stream()
                 .flatMap(provider -> provider.keyStorage(source).stream())
                 .findFirst()
