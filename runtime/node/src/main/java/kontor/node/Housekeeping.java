@@ -19,10 +19,13 @@ import kontor.kernel.release.DoubtfulWaits;
 import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.RunState;
+import kontor.node.config.NodeConfig;
 import kontor.node.restore.EarlierPruning;
 import kontor.node.restore.StoredPause;
 import kontor.pekko.PekkoNode;
 import kontor.store.journal.JournalStore;
+import kontor.store.personal.MessageKeys;
+import kontor.store.personal.PersonalStore;
 import kontor.store.personal.SealedResults;
 import kontor.store.spi.CheckpointWriter;
 import org.slf4j.Logger;
@@ -35,6 +38,8 @@ final class Housekeeping implements AutoCloseable {
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("housekeeping").factory());
     private final JournalStore store;
+    private final PersonalStore personal;
+    private final MessageKeys keys;
     private final Supplier<Model> model;
     private final NodeEntry entry;
     private final StoredPause pause;
@@ -43,9 +48,12 @@ final class Housekeeping implements AutoCloseable {
     private final HistoryUpkeep histories;
 
     /** Warns of what an earlier version may have deleted. */
-    Housekeeping(NodeParts parts, NodeEntry entry, Duration retention, NodeMeters meters) {
+    Housekeeping(NodeParts parts, NodeEntry entry, NodeConfig config, NodeMeters meters) {
         // Beneath the encryption, because no personal value matters here.
         this.store = parts.store().inner();
+        this.personal = parts.store();
+        this.keys =
+                personal.messageKeys(config.site().shards(), parts.ownership().hasSeparateKeys());
         this.model = parts.deployments().live()::get;
         this.entry = entry;
         this.pause = parts.pause();
@@ -53,7 +61,8 @@ final class Housekeeping implements AutoCloseable {
         this.meters = meters;
         var checkpoints = new CheckpointWriter(store, () -> model.get().nouns());
         this.histories = new HistoryUpkeep(checkpoints, parts.followsEarlierVersion());
-        var before = PekkoNode.CLOCK.instant().minus(retention);
+
+        var before = PekkoNode.CLOCK.instant().minus(config.retention());
         measure(before);
         if (parts.followsEarlierVersion()) {
             // Again, because its nodes could prune until this one joined them.
@@ -76,7 +85,30 @@ final class Housekeeping implements AutoCloseable {
     }
 
     void start() {
-        var _ = executor.scheduleWithFixedDelay(this::prune, 5, 60, TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(this::pass, 5, 60, TimeUnit.MINUTES);
+    }
+
+    private void pass() {
+        prune();
+        attempt(
+                "unique personal values could not be claimed",
+                () -> personal.completeClaims(PekkoNode.CLOCK.instant()));
+        attempt("unused keys could not be removed", this::removeKeys);
+    }
+
+    private void removeKeys() {
+        int removed = pause.state().paused() ? 0 : keys.sweep(PekkoNode.dueUntil(), entry.graceOfKeys());
+        if (removed > 0) {
+            LOG.info("removed {} unused keys of deleted messages", removed);
+        }
+    }
+
+    private static void attempt(String failure, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            LOG.warn("{}; this is retried", failure, e);
+        }
     }
 
     private void prune() {
@@ -84,7 +116,7 @@ final class Housekeeping implements AutoCloseable {
             if (!pause.state().paused()) {
                 var retention = entry.retention();
                 var before = PekkoNode.dueUntil().minus(retention);
-                long pruned = cleanUp.run(before);
+                long pruned = cleanUp.run(before, messages -> keys.note(messages, PekkoNode.dueUntil()));
                 SealedResults.sweep(store);
                 measure(before);
                 if (pruned > 0) {

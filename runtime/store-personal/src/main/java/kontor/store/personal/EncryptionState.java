@@ -1,5 +1,8 @@
 package kontor.store.personal;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +14,10 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.model.Model;
 import kontor.kernel.personal.Impersonal;
 import kontor.kernel.port.Futures;
-import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardRecord;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import kontor.store.advice.Indexing;
 import kontor.store.advice.WastefulQueries;
 import kontor.store.journal.CommitWatch;
@@ -22,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that a {@link PersonalStore} shares with its {@code forPeople} view: the keys, the model, and the writes in flight. */
 final class EncryptionState {
+    /** Far longer than the other nodes take to pause for a release. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(4);
+
     private final JournalStore store;
     private final KeyCache keys;
     private final boolean ofNode;
@@ -29,6 +36,7 @@ final class EncryptionState {
     private final Set<ShardWriteQueue> creates = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Seals seals;
     private volatile @Nullable Model model;
+    private volatile Instant adoptedAt = Instant.MAX;
 
     final WastefulQueries wasteful = new WastefulQueries(Indexing.SORTED);
 
@@ -95,7 +103,20 @@ final class EncryptionState {
         return keys;
     }
 
-    void adopt(Model next, Store encrypting) {
+    /** Whether the store can be read as items. Only such a store is sure to name the claimant of a value. */
+    boolean hasArchive() {
+        try {
+            var _ = store.archive();
+            return true;
+        } catch (KontorException e) {
+            if (!Code.NOT_SUPPORTED.is(e.code())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    void adopt(Model next) {
         begin(!next.personal().isEmpty());
         var current = seals;
         var fields = current == null ? null : new PersonalFields(store, next, current);
@@ -103,11 +124,24 @@ final class EncryptionState {
             Futures.await(settled());
             fields.refuseUnmarked();
         }
+        var inUse = fields != null && ofNode && (store.shared() || model != null)
+                ? Futures.await(store.storedNouns())
+                : List.<String>of();
+        adoptedAt = Instant.MAX;
         store.adopt(StoredNouns.of(next));
         store.showInReports(Impersonal.nounsOf(next));
         model = next;
         if (fields != null && ofNode) {
-            fields.adopt(encrypting);
+            fields.adopt(hasArchive(), noun -> noun.names().stream().anyMatch(inUse::contains));
+        }
+        adoptedAt = Instant.now();
+    }
+
+    void completeClaims(Instant now) {
+        var current = seals;
+        var newest = model;
+        if (current != null && newest != null && adoptedAt.isBefore(now.minus(ROLLOUT))) {
+            new PersonalFields(store, newest, current).completeClaims();
         }
     }
 

@@ -111,6 +111,15 @@ public final class PersonalStore extends ForwardingStore {
         return new PersonalFiles(encryption);
     }
 
+    /**
+     * Returns the clean-up of the messages' keys.
+     *
+     * @param areSeparate whether the keys are outside the store's data folder or schema, so that a copy of that lacks them
+     */
+    public MessageKeys messageKeys(int shards, boolean areSeparate) {
+        return new MessageKeys(inner, encryption, shards, areSeparate);
+    }
+
     /** Returns the underlying store. */
     public JournalStore inner() {
         return inner;
@@ -129,7 +138,7 @@ public final class PersonalStore extends ForwardingStore {
     /** Refused with KON-1722, KON-3603 or KON-3608 before a table is changed. */
     @Override
     public void adopt(Model model) {
-        encryption.adopt(model, this);
+        encryption.adopt(model);
     }
 
     /** Not supported: without the verbs, personal values in messages would be stored unencrypted. */
@@ -416,12 +425,17 @@ public final class PersonalStore extends ForwardingStore {
         return inner.release(digested(claim));
     }
 
+    /** Claims the personal values that the previous release has written while their field became unique. Blocks. */
+    public void completeClaims(Instant now) {
+        encryption.completeClaims(now);
+    }
+
     private Claim digested(Claim claim) {
         var rows = rowsOf(claim.noun());
         if (rows == null || !rows.layout().covers(claim.field())) {
             return claim;
         }
-        return PersonalFields.digested(encryption.keys(), rows.noun(), claim);
+        return FieldClaims.digested(encryption.keys(), rows.noun(), claim);
     }
 
     // --- vectors
