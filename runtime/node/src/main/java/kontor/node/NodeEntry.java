@@ -67,24 +67,30 @@ final class NodeEntry implements AutoCloseable {
         joining.announce(MIGRATIONS, "known");
         joining.join();
         requireSameData(data);
-        requireUpgradeForMigrations(model);
+        // An older node would go on writing during the fill, and then could not load the release.
+        if (model.nouns().stream()
+                .anyMatch(noun -> !FieldMigration.all(noun.shape()).isEmpty())) {
+            requireUpgrade("a migration");
+        }
+        // An older node would write rows without the keys by which queries then look for them.
+        if (store.kind().equals("cassandra")
+                && model.nouns().stream()
+                        .anyMatch(noun ->
+                                !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
+            requireUpgrade("an @IndexedBy");
+        }
         if (!compared) {
             shared.compare(joining.others()).forEach(LOG::warn);
             compared = true;
         }
     }
 
-    // An older node would go on writing during the fill, and then could not load the release.
-    private void requireUpgradeForMigrations(Model model) {
-        if (model.nouns().stream()
-                .allMatch(noun -> FieldMigration.all(noun.shape()).isEmpty())) {
-            return;
-        }
+    private void requireUpgrade(String feature) {
         for (var other : joining.others()) {
             if (!other.settings().containsKey(MIGRATIONS)) {
                 throw new KontorException(
                         Code.SETTINGS_CONFLICT,
-                        "this release has a migration, and " + other.address()
+                        "this release has " + feature + ", and " + other.address()
                                 + " runs a version of Kontor before 0.4.0. Upgrade all nodes with the previous release first");
             }
         }
