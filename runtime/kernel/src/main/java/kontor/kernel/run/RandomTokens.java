@@ -25,7 +25,23 @@ public final class RandomTokens {
     /** A number below 1,000 also occurs as an index or in a time, where striking it would damage the record and give the code away. */
     private static final Pattern DISTINCT_NUMBER = Pattern.compile("0*[1-9][0-9]{3,}");
 
+    /** A code with or without its leading zeros, a token, or the shortest Base64 that is struck. */
+    private static final Pattern ANY_SPELLING = Pattern.compile("[0-9]{4}|[\\p{Alnum}+/]{12}");
+
     private RandomTokens() {}
+
+    /** Whether a value has anything that {@link #hide} could strike, whatever was drawn. */
+    public static boolean mayBeIn(JsonNode value) {
+        if (value.isContainerNode()) {
+            return value.propertyStream()
+                            .anyMatch(member ->
+                                    ANY_SPELLING.matcher(member.getKey()).find())
+                    || value.valueStream().anyMatch(RandomTokens::mayBeIn);
+        }
+        return value.isNumber()
+                ? value.doubleValue() >= 1_000
+                : ANY_SPELLING.matcher(value.asText()).find();
+    }
 
     /** Returns the answer to {@code keys.token}. */
     public static JsonNode token(RandomGenerator random) {

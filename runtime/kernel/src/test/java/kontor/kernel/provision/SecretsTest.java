@@ -92,6 +92,14 @@ class SecretsTest {
     }
 
     @Test
+    void aValueWithoutLongNumbersOrWordsCannotHoldAToken() {
+        assertThat(Json.parse("[42917, 1e5, \"x000001\", {\"042917\":1}, [\"" + "af".repeat(16) + "\"]]"))
+                .allMatch(RandomTokens::mayBeIn);
+        assertThat(RandomTokens.mayBeIn(Json.parse("{\"id\":\"o-17\",\"paid\":true,\"sum\":29.90}")))
+                .isFalse();
+    }
+
+    @Test
     void aCodeIsStruckAsANumberWhichHasNoLeadingZeros() {
         var secrets = new Secrets(Map.of());
         RandomTokens.hide("keys.code", Json.of("042917"), secrets);

@@ -39,7 +39,7 @@ final class HiddenTokens {
     JsonNode inList(RunsRoutes.Runs runs) {
         var tree = Bodies.tree(runs);
         for (var item : tree.path("items")) {
-            if (item instanceof ObjectNode run && run.hasNonNull("result")) {
+            if (item instanceof ObjectNode run && RandomTokens.mayBeIn(run.path("result"))) {
                 run.set("result", struck(drawsOf(run.path("id").asText()), run.path("result")));
             }
         }
