@@ -18,6 +18,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
@@ -278,8 +279,31 @@ public abstract class BackendStore implements Store {
     }
 
     @Override
+    public CompletionStage<Page<Message>> arrivedSince(
+            String type, Instant since, @Nullable String cursor, Sought sought) {
+        return lists().arrivedSince(type, since, cursor, sought);
+    }
+
+    @Override
     public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
         return lists().arrivedSince(type, since, cursor);
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messagesAbout(
+            String subject, @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return backend().lists().subjects() instanceof SubjectIndex<?> index
+                ? lists().messagesAbout(index, subject, type, since, limit, cursor)
+                : Store.super.messagesAbout(subject, type, since, limit, cursor);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runsAbout(
+            String subject, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        // A list that has begun without the index goes on in that order.
+        return backend().lists().subjects() instanceof SubjectIndex<?> index && !Cursors.isPosition(cursor)
+                ? lists().runsAbout(index, subject, state, rule, limit, cursor)
+                : Store.super.runsAbout(subject, state, rule, limit, cursor);
     }
 
     @Override

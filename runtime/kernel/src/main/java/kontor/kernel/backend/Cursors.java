@@ -38,6 +38,15 @@ public final class Cursors {
         }
     }
 
+    /** Whether a cursor is a position alone. */
+    static boolean isPosition(@Nullable String cursor) {
+        try {
+            return cursor != null && !decode(cursor).contains(".");
+        } catch (KontorException e) {
+            return false;
+        }
+    }
+
     /** Returns the cursor of a row: a JSON list of its sort keys and its id. */
     public static String of(Place place) {
         return encode(place.json());

@@ -21,6 +21,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder.Place;
 import kontor.sdk.words.Sort;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,12 @@ public interface ListRows {
     CompletionStage<Void> storedRows(String noun, @Nullable String after, Sink<String, JsonNode> sink);
 
     // --- shortcuts
+
+    /** Returns the index of subjects, or null while there is none and searches must scan. Once there, it must stay. */
+    @ApiStatus.Internal
+    default @Nullable SubjectIndex<?> subjects() {
+        return null;
+    }
 
     /** Returns the ids of the first rows that match after an id, in order. The default reads the whole of those rows. */
     default CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {

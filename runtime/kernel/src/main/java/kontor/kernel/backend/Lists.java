@@ -5,10 +5,13 @@ import static kontor.kernel.backend.Parallel.catching;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,6 +19,8 @@ import java.util.stream.Collectors;
 import kontor.kernel.backend.ListRows.Mark;
 import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
+import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
@@ -69,6 +74,39 @@ public final class Lists {
                 this::cursor);
     }
 
+    <X extends Exception> CompletionStage<Page<LoggedMessage>> messagesAbout(
+            SubjectIndex<X> index,
+            String subject,
+            @Nullable String type,
+            @Nullable Instant since,
+            int limit,
+            @Nullable String cursor) {
+        return page(
+                new Paging<Long, LoggedMessage>(PageItems.ofMessages(limit), limit + 1L),
+                page -> {
+                    var scan = new MessageScan(type, since, mark(cursor).position(), true, true);
+                    return index.search(true, rows -> new SubjectSearch<>(rows).messages(subject, scan, page));
+                },
+                position -> cursor(new Mark(position, 0)));
+    }
+
+    <X extends Exception> CompletionStage<Page<RunRecord>> runsAbout(
+            SubjectIndex<X> index,
+            String subject,
+            @Nullable RunState state,
+            @Nullable String rule,
+            int limit,
+            @Nullable String cursor) {
+        return page(
+                new Paging<Mark, RunRecord>(PageItems.ofRuns(limit), limit + 1L),
+                page -> {
+                    var before = Cursors.mark(cursor, true);
+                    return index.search(
+                            true, rows -> new SubjectSearch<>(rows).runs(subject, state, rule, before, page));
+                },
+                mark -> Cursors.of(mark, true));
+    }
+
     CompletionStage<Page<EntityRow>> rows(
             String noun, Filter where, List<Sort<?>> sort, int limit, @Nullable String cursor) {
         return page(
@@ -106,12 +144,22 @@ public final class Lists {
                 .toList();
         Predicate<Message> matches = message -> wanted.stream()
                 .allMatch(entry -> Matching.equal(null, Matching.at(message.data(), entry.getKey()), entry.getValue()));
-        return first(type, since, 0, matches, limit).thenApply(Lists::messagesOf);
+        var values = new HashMap<String, Set<String>>();
+        for (var entry : wanted) {
+            if (SubjectKeys.asSubject(entry.getValue()) instanceof String subject) {
+                values.put(entry.getKey(), Set.of(subject));
+            }
+        }
+        return first(type, since, 0, new Sought(values, true), matches, limit).thenApply(Lists::messagesOf);
     }
 
     CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
-        return catching(() ->
-                        first(type, since, cursor == null ? 0 : mark(cursor).position(), _ -> true, ARRIVALS_PAGE))
+        return arrivedSince(type, since, cursor, new Sought(Map.of(), true));
+    }
+
+    CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor, Sought sought) {
+        return catching(() -> first(
+                        type, since, cursor == null ? 0 : mark(cursor).position(), sought, _ -> true, ARRIVALS_PAGE))
                 .thenApply(found -> new Page<>(
                         messagesOf(found),
                         found.size() < ARRIVALS_PAGE
@@ -120,15 +168,23 @@ public final class Lists {
     }
 
     private CompletionStage<List<LoggedMessage>> first(
-            String type, Instant since, long after, Predicate<Message> matches, int limit) {
+            String type, Instant since, long after, Sought sought, Predicate<Message> matches, int limit) {
         var found = new ArrayList<LoggedMessage>();
-        return port.messages(new MessageScan(type, since, after, false, false), (_, logged) -> {
+        return arrivals(port.subjects(), sought, new MessageScan(type, since, after, false, false), (_, logged) -> {
                     if (found.size() < limit && matches.test(logged.message())) {
                         found.add(logged);
                     }
                     return found.size() < limit;
                 })
                 .thenApply(_ -> found);
+    }
+
+    private <X extends Exception> CompletionStage<Void> arrivals(
+            @Nullable SubjectIndex<X> index, Sought sought, MessageScan scan, Sink<Long, LoggedMessage> sink) {
+        if (index != null && !sought.values().isEmpty()) {
+            return index.search(false, rows -> new SubjectSearch<>(rows).arrivals(sought, scan, sink));
+        }
+        return sought.withStrays() ? port.messages(scan, sink) : CompletableFuture.allOf();
     }
 
     private static List<Message> messagesOf(List<LoggedMessage> found) {

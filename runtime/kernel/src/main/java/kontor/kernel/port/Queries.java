@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -122,30 +124,68 @@ public interface Queries {
             @Nullable String rule,
             int limit,
             @Nullable String cursor) {
+        return matching(
+                (most, place) -> store.runs(state, rule, most, place),
+                test,
+                run -> Sizes.of(run.result()),
+                limit,
+                cursor);
+    }
+
+    /** Returns a page of the items of a list that pass a test. It may be short or empty and still have a cursor. */
+    @ApiStatus.Internal
+    static <T> CompletionStage<Page<T>> matching(
+            BiFunction<Integer, @Nullable String, CompletionStage<Page<T>>> list,
+            Predicate<T> test,
+            ToLongFunction<T> size,
+            int limit,
+            @Nullable String cursor) {
         final class Scan {
             private static final int MAX_READS = 200;
 
-            private final List<RunRecord> found = new ArrayList<>();
+            private final List<T> found = new ArrayList<>();
             private long bytes;
             private int reads;
 
-            CompletionStage<Page<RunRecord>> from(@Nullable String place) {
+            CompletionStage<Page<T>> from(@Nullable String place) {
                 // Reads no more than the page has room for, so that the store's cursor can be the page's.
-                return store.runs(state, rule, limit - found.size(), place).thenCompose(page -> {
-                    for (var run : page.items()) {
-                        if (test.test(run)) {
-                            found.add(run);
-                            bytes += Sizes.of(run.result());
+                return list.apply(limit - found.size(), place).thenCompose(page -> {
+                    for (var item : page.items()) {
+                        if (test.test(item)) {
+                            found.add(item);
+                            bytes += size.applyAsLong(item);
                         }
                     }
                     reads++;
-                    return page.cursor() == null || found.size() == limit || bytes > Limits.VALUE || reads == MAX_READS
+                    // After an empty page, the list itself has searched for long enough.
+                    return page.cursor() == null
+                                    || page.items().isEmpty()
+                                    || found.size() == limit
+                                    || bytes > Limits.VALUE
+                                    || reads == MAX_READS
                             ? CompletableFuture.completedStage(new Page<>(found, page.cursor()))
                             : from(page.cursor());
                 });
             }
         }
         return new Scan().from(cursor);
+    }
+
+    /** Like {@link #runs}, for those whose subject or row is an id. A page may be short or empty and still have a cursor. */
+    default CompletionStage<Page<RunRecord>> runsAbout(
+            String subject, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return runsMatching(this, run -> run.isAbout(subject), state, rule, limit, cursor);
+    }
+
+    /** Like {@link #messages}, for those about a subject. A page may be short or empty and still have a cursor. */
+    default CompletionStage<Page<LoggedMessage>> messagesAbout(
+            String subject, @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return matching(
+                (most, place) -> messages(type, since, most, place),
+                one -> one.message().subject().equals(subject),
+                one -> Sizes.of(one.message().data()),
+                limit,
+                cursor);
     }
 
     /**

@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** The part of the {@link Store} for a shard's owner: it claims the shard, writes its records and recovers it. */
@@ -100,5 +102,14 @@ public interface ShardStore {
     /** Returns a page of all messages of a type since an instant, oldest first. */
     default CompletionStage<Store.Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
         return arrived(type, Map.of(), since, Integer.MAX_VALUE).thenApply(all -> new Store.Page<>(all, null));
+    }
+
+    /** Like {@link #arrivedSince(String, Instant, String)} and with the same cursors, but may omit messages that are not sought. */
+    @ApiStatus.Internal
+    default CompletionStage<Store.Page<Message>> arrivedSince(
+            String type, Instant since, @Nullable String cursor, Sought sought) {
+        return sought.withStrays()
+                ? arrivedSince(type, since, cursor)
+                : CompletableFuture.completedStage(new Store.Page<>(List.of(), null));
     }
 }

@@ -229,6 +229,12 @@ public record RunRecord(
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
     }
 
+    /** Whether an id is the run's subject or its row. */
+    @ApiStatus.Internal
+    public boolean isAbout(String other) {
+        return other.equals(subject) || other.equals(row);
+    }
+
     /** Takes the components that can change during a run's life, and keeps the others. */
     private RunRecord copy(
             RunState state,

@@ -3,20 +3,28 @@ package kontor.kernel.where;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
+import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.Shape;
+import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.model.Translation;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Store;
@@ -29,6 +37,9 @@ public final class WaitQueries {
 
     /** The log is only roughly ordered by stamp, so each page overlaps the previous one by this much. */
     private static final Duration OVERLAP = Duration.ofSeconds(30);
+
+    /** So many subjects are looked up together, which costs about as much as a page of all messages. */
+    private static final int SUBJECTS = 500;
 
     private final Model model;
     private final Store store;
@@ -99,7 +110,7 @@ public final class WaitQueries {
 
     // --- from waits to messages
 
-    /** Returns the first stored message for each of these waits for one type. The messages are read once for all. */
+    /** Returns the first stored message for each of these waits for one type. They share their reads. */
     public CompletionStage<List<Match>> arrived(String type, List<Waiting> given) {
         if (given.size() == 1) {
             // The store can select the messages of a single wait, before they are decrypted.
@@ -108,12 +119,72 @@ public final class WaitQueries {
                             .map(message -> new Match(given.getFirst(), message))
                             .toList());
         }
-        var waits = given.stream().map(this::translate).toList();
-        var since = waits.stream().map(Waiting::since).min(Comparator.naturalOrder());
-        return since.isEmpty()
-                ? CompletableFuture.completedStage(List.of())
-                : underAllNames(type, name -> new Sweep(name, waits, since.get()).from(null))
-                        .thenApply(WaitQueries::earliest);
+        return sweep(type, given.stream().map(this::translate).toList());
+    }
+
+    // The two kinds are searched apart, so that a wait without a subject reads back no further than its own kind needs.
+    private CompletionStage<List<Match>> sweep(String type, List<Waiting> waits) {
+        var bySubject = new LinkedHashMap<String, List<Waiting>>();
+        var others = new ArrayList<Waiting>();
+        for (var wait : waits) {
+            var subject = subjectOf(wait);
+            (subject == null ? others : bySubject.computeIfAbsent(subject, _ -> new ArrayList<>())).add(wait);
+        }
+        return underAllNames(
+                        type,
+                        name -> new Sweep(name, others)
+                                .read(null, Integer.MAX_VALUE)
+                                .thenCombine(lookUp(name, bySubject), WaitQueries::concat))
+                .thenApply(WaitQueries::earliest);
+    }
+
+    /** Reads all messages for as long as that is cheaper than the lookups, and looks up the subjects in the rest. */
+    private CompletionStage<List<Match>> lookUp(String type, Map<String, List<Waiting>> bySubject) {
+        var groups = bySubject.entrySet().stream()
+                .gather(Gatherers.windowFixed(SUBJECTS))
+                .toList();
+        var all = new Sweep(type, waitsOf(bySubject.entrySet()));
+        return all.read(null, bySubject.size() / SUBJECTS).thenCompose(found -> {
+            if (all.isDone) {
+                return CompletableFuture.completedStage(found);
+            }
+            // The strays come first and are for all waits. One that is indexed meanwhile is found by its subject.
+            var matches = all.read(sought(groups.getFirst(), true), Integer.MAX_VALUE);
+            for (var group : groups.subList(1, groups.size())) {
+                matches = matches.thenCompose(earlier -> new Sweep(type, waitsOf(group))
+                        .read(sought(group, false), Integer.MAX_VALUE)
+                        .thenApply(more -> concat(earlier, more)));
+            }
+            return matches;
+        });
+    }
+
+    private static List<Waiting> waitsOf(Collection<Map.Entry<String, List<Waiting>>> group) {
+        return group.stream().flatMap(entry -> entry.getValue().stream()).toList();
+    }
+
+    private Sought sought(List<Map.Entry<String, List<Waiting>>> group, boolean withStrays) {
+        var subjects = group.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+        var field =
+                Objects.requireNonNull(subjectField(group.getFirst().getValue().getFirst()));
+        return new Sought(field.names().stream().collect(Collectors.toMap(name -> name, _ -> subjects)), withStrays);
+    }
+
+    private @Nullable String subjectOf(Waiting wait) {
+        return subjectField(wait) instanceof FieldShape field && wait.equals().get(field.name()) instanceof String value
+                ? SubjectKeys.asSubject(WaitAddress.parsed(value))
+                : null;
+    }
+
+    /** Returns the field with the subject of the awaited type, unless a translation may change its stored value. */
+    private @Nullable FieldShape subjectField(Waiting wait) {
+        var verb = model.verb(wait.type());
+        var field = verb == null || verb.subject() == null ? null : verb.shape().field(verb.subject());
+        return field != null
+                        && (!Translation.affects(field)
+                                || (field.evolution().fill() == null && field.shape() instanceof Shape.Text))
+                ? field
+                : null;
     }
 
     /** One pass over the messages that are stored under a name. */
@@ -122,21 +193,38 @@ public final class WaitQueries {
         private final OpenWaits open;
         private final Instant since;
         private final List<Match> found = new ArrayList<>();
+        private @Nullable String cursor;
+        private boolean isDone;
 
-        Sweep(String type, List<Waiting> waits, Instant since) {
+        Sweep(String type, List<Waiting> waits) {
             this.type = type;
             this.open = new OpenWaits(type, waits);
-            this.since = since;
+            this.since = waits.stream()
+                    .map(Waiting::since)
+                    .min(Comparator.naturalOrder())
+                    .orElse(Instant.MAX);
+            this.isDone = waits.isEmpty();
         }
 
-        CompletionStage<List<Match>> from(@Nullable String cursor) {
-            return store.arrivedSince(type, since, cursor).thenCompose(page -> {
+        /** Goes on for some pages, of all messages if none are sought, and returns the matches so far. */
+        CompletionStage<List<Match>> read(@Nullable Sought sought, int pages) {
+            if (isDone || pages == 0) {
+                return CompletableFuture.completedStage(found);
+            }
+            var next = sought == null
+                    ? store.arrivedSince(type, since, cursor)
+                    : store.arrivedSince(type, since, cursor, sought);
+            return next.thenCompose(page -> {
                 found.addAll(matches(open, page.items(), Wanted::matches));
-                return page.cursor() == null || open.isEmpty()
-                        ? CompletableFuture.completedStage(found)
-                        : from(page.cursor());
+                cursor = page.cursor();
+                isDone = cursor == null || open.isEmpty();
+                return read(sought, pages - 1);
             });
         }
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     // A wait may have found a message under each name of the type.
@@ -151,6 +239,12 @@ public final class WaitQueries {
     /** The first stored message that ends a wait. */
     public CompletionStage<Optional<Message>> arrived(Waiting given) {
         var wait = translate(given);
+        if (subjectField(wait) instanceof FieldShape subject
+                && Translation.affects(subject)
+                && subjectOf(wait) != null) {
+            return sweep(wait.type(), List.of(wait))
+                    .thenApply(found -> found.stream().findFirst().map(Match::message));
+        }
         var verb = model.verb(wait.type());
         // The store compares literally, so fields that need translation are left to the check below.
         var literal = Wanted.fields(wait);
@@ -202,8 +296,7 @@ public final class WaitQueries {
     private <T> CompletionStage<List<T>> underAllNames(String type, Function<String, CompletionStage<List<T>>> query) {
         return model.lineage().spellings(type).stream()
                 .map(query)
-                .reduce((one, other) -> one.thenCombine(
-                        other, (a, b) -> Stream.concat(a.stream(), b.stream()).toList()))
+                .reduce((one, other) -> one.thenCombine(other, WaitQueries::concat))
                 .orElseThrow();
     }
 }

@@ -12,9 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.zip.ZipInputStream;
+import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
@@ -77,8 +81,25 @@ final class ReleasedStoreTest {
         }
     }
 
+    /** The second payment has a subject that its sender gave, and the third is in the log alone. */
+    @Test
+    void theMessagesOfFormat8AreIndexedBySubject() throws IOException {
+        unpack(8);
+        try (var store = EmbeddedStore.open(folder, List.of(THING), SHARDS, Settings.standard())) {
+            assertThat(got(store.messagesAbout("b", null, null, 10, null)).items())
+                    .extracting(one -> one.message().id())
+                    .containsExactly("paid-3", "paid-1");
+            assertThat(got(store.arrived("Thing.paid", Map.of("bill", "\"b\""), at(0), 10)))
+                    .hasSize(3);
+            var other = new Sought(Map.of("bill", Set.of("other")), true);
+            assertThat(got(store.arrivedSince("Thing.paid", at(0), null, other)).items())
+                    .extracting(Message::id)
+                    .containsExactly("paid-2");
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {2, 3, 4, 5, 6, 7})
+    @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8})
     void itOpensRepeatedlyWithAllItsData(int format) throws IOException {
         unpack(format);
         for (int start = 0; start < 2; start++) {

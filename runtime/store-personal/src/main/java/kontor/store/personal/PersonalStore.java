@@ -20,6 +20,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.message.Sought;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
@@ -294,6 +295,12 @@ public final class PersonalStore extends ForwardingStore {
     }
 
     @Override
+    public CompletionStage<Page<Message>> arrivedSince(
+            String type, Instant since, @Nullable String cursor, Sought sought) {
+        return page(inner.arrivedSince(type, since, cursor, sought), Unsealer::message);
+    }
+
+    @Override
     public CompletionStage<Page<Message>> arrivedSince(String type, Instant since, @Nullable String cursor) {
         return page(inner.arrivedSince(type, since, cursor), Unsealer::message);
     }
@@ -466,6 +473,18 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
         return list(inner.messagesAfter(position, limit), Unsealer::logged);
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messagesAbout(
+            String subject, @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return page(inner.messagesAbout(subject, type, since, limit, cursor), Unsealer::logged);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runsAbout(
+            String subject, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return page(inner.runsAbout(subject, state, rule, limit, cursor), Unsealer::run);
     }
 
     @Override

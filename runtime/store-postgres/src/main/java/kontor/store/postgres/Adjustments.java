@@ -1,6 +1,7 @@
 package kontor.store.postgres;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Set;
 import kontor.sdk.spi.Code;
 import org.slf4j.Logger;
@@ -31,6 +32,18 @@ final class Adjustments {
                 Adjustments::identifyStore);
         unsample(database, "claim", "value", "text COLLATE \"C\"");
         unsample(database, "slot", "digest", "bigint");
+        addSubjectColumns(database);
+    }
+
+    // One table at a time, so that there is no deadlock with a writer.
+    private static void addSubjectColumns(Database database) {
+        for (var index : AddedIndex.SUBJECTS) {
+            var change = Objects.requireNonNull(Tables.SUBJECT_COLUMNS.get(index.table()));
+            if (!database.read(index::hasColumn)
+                    && !attempt(database, "searches by subject read all messages", session -> session.update(change))) {
+                return;
+            }
+        }
     }
 
     // Unlike a primary key, this does not collide with a restore that is still adding its constraints.

@@ -32,8 +32,8 @@ final class Batch {
     private Epochs.@Nullable Fence sent;
 
     /** Prepares an attempt that either {@linkplain Known trusts} the writes, or first reads all that they depend on. */
-    Batch(List<WriteQueue.Waiting> writes, Epochs epochs, int shards, PackedBodies bodies, boolean trusting) {
-        this.changes = new Changes(bodies);
+    Batch(List<WriteQueue.Waiting> writes, Epochs epochs, int shards, Changes changes, boolean trusting) {
+        this.changes = changes;
         this.writes = writes;
         this.epochs = epochs;
         this.shards = shards;

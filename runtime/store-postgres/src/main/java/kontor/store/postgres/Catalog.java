@@ -31,12 +31,18 @@ final class Catalog extends Nouns<NounTable> {
 
     private final Database database;
     private final boolean mayChange;
+    private final SubjectUpkeep subjects;
     private volatile @Nullable IndexBuild build;
 
     Catalog(Database database, boolean mayChange) {
         super(NounTable::noun);
         this.database = database;
         this.mayChange = mayChange;
+        this.subjects = new SubjectUpkeep(database);
+    }
+
+    SubjectUpkeep subjects() {
+        return subjects;
     }
 
     boolean mayChange() {
@@ -50,6 +56,7 @@ final class Catalog extends Nouns<NounTable> {
         use(models.isEmpty() ? List.of() : database.despiteStalls(session -> migratePatiently(session, models)));
         if (mayChange && !models.isEmpty()) {
             index(isRunning);
+            subjects.wake();
         }
     }
 

@@ -17,8 +17,8 @@ final class Changes {
     private final List<Sql> statements = new ArrayList<>();
     private long rows;
 
-    Changes(PackedBodies bodies) {
-        log = new LogChanges(bodies);
+    Changes(PackedBodies bodies, boolean withSubjects) {
+        log = new LogChanges(bodies, withSubjects);
     }
 
     /** Returns a statement that fails with a serialization failure unless a change affects so many rows. */

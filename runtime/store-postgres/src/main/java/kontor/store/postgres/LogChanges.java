@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import kontor.kernel.backend.Recovery;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepRecord;
 import kontor.store.postgres.MessageReads.Identity;
@@ -22,14 +23,16 @@ final class LogChanges {
     private static final int MAX_STEPS_IN_A_RUN = 64;
 
     private final PackedBodies bodies;
+    private final boolean withSubjects;
     private final Map<Identity, Appended> appended = new LinkedHashMap<>();
     private final Map<Identity, List<String>> dispatched = new LinkedHashMap<>();
     private final Map<String, Identity> started = new HashMap<>();
     private final Map<String, RunRecord> runs = new LinkedHashMap<>();
     private final Map<String, Map<Integer, StepRecord>> steps = new LinkedHashMap<>();
 
-    LogChanges(PackedBodies bodies) {
+    LogChanges(PackedBodies bodies, boolean withSubjects) {
         this.bodies = bodies;
+        this.withSubjects = withSubjects;
     }
 
     /** A new message. It has a position already only if it comes from another store. */
@@ -74,7 +77,7 @@ final class LogChanges {
 
     private void addMessages(Changes changes) {
         var rows = new Unnest("position bigint, accepted numeric, shard int, pending boolean, id text, source text,"
-                + " type text, runs text, packed bytea");
+                + " type text, runs text, packed bytea, about bigint, holders text");
         long highest = 0;
         for (var one : appended.values()) {
             var message = one.message();
@@ -88,7 +91,9 @@ final class LogChanges {
                     message.source(),
                     message.type(),
                     list(its),
-                    bodies.of(message));
+                    bodies.of(message),
+                    SubjectKeys.of(message),
+                    SubjectKeys.holders(message));
             highest = Math.max(highest, Objects.requireNonNullElse(one.position(), 0L));
         }
         if (highest > 0) {
@@ -99,10 +104,11 @@ final class LogChanges {
                             Sql.value(highest),
                             ")) FROM {schema}.message_position"));
         }
+        var columns =
+                "shard, pending, accepted, id, source, type, runs, packed" + (withSubjects ? ", about, holders" : "");
         changes.add(
-                "INSERT INTO {schema}.message(position, shard, pending, accepted, id, source, type, runs, packed)"
-                        + " SELECT coalesce(u.position, nextval('{schema}.message_position')),"
-                        + " shard, pending, accepted, id, source, type, runs, packed FROM ",
+                "INSERT INTO {schema}.message(position, " + columns
+                        + ") SELECT coalesce(u.position, nextval('{schema}.message_position')), " + columns + " FROM ",
                 rows,
                 "");
     }
@@ -122,7 +128,8 @@ final class LogChanges {
     }
 
     private void addRuns(Changes changes) {
-        var added = new Unnest(RUN + ", shard int, is_row boolean, rule text, source text, message text, steps bytea");
+        var added = new Unnest(
+                RUN + ", shard int, is_row boolean, rule text, source text, message text, steps bytea, row_key bigint");
         var moved = new Unnest(RUN);
         for (var run : runs.values()) {
             var message = started.get(run.id());
@@ -139,14 +146,13 @@ final class LogChanges {
                         run.rule(),
                         message.source(),
                         message.id(),
-                        takeSteps(run));
+                        takeSteps(run),
+                        SubjectKeys.ofRow(run.row()));
             }
         }
-        changes.add(
-                "INSERT INTO {schema}.run(id, state, due, packed, shard, is_row, rule, source, message, steps)"
-                        + " SELECT * FROM ",
-                added,
-                "");
+        var columns = "id, state, due, packed, shard, is_row, rule, source, message, steps"
+                + (withSubjects ? ", row_key" : "");
+        changes.add("INSERT INTO {schema}.run(" + columns + ") SELECT " + columns + " FROM ", added, "");
         changes.addExactly(
                 "UPDATE {schema}.run r SET state = u.state, due = u.due, packed = u.packed, body = NULL, result = NULL FROM ",
                 moved,

@@ -18,7 +18,7 @@ import kontor.store.sql.Sql;
 
 /** Reads the message log. */
 final class MessageReads {
-    private static final String SELECT = "SELECT m.position, " + PackedBodies.EITHER + ", m.runs FROM ";
+    static final String SELECT = "SELECT m.position, " + PackedBodies.EITHER + ", m.runs FROM ";
     private static final String BY_IDENTITY =
             ", LATERAL (SELECT * FROM {schema}.message WHERE id = u.id AND source = u.source LIMIT 1) m";
     /** Jumps from each type to the next in an index, where DISTINCT would read all messages. */
@@ -40,7 +40,7 @@ final class MessageReads {
 
     private MessageReads() {}
 
-    private static Found found(ResultSet row) throws SQLException {
+    static Found found(ResultSet row) throws SQLException {
         return new Found(row.getLong(1), PackedBodies.message(row, 2), runIds(row, 3));
     }
 
@@ -142,17 +142,22 @@ final class MessageReads {
         for (int left = sink.most(); left > 0; ) {
             int limit = Math.min(left, sink.room());
             var found = session.query(page(rest, floor, below, limit), MessageReads::found);
-            var messages = scan.withRuns()
-                    ? withRuns(session, found)
-                    : found.stream()
-                            .map(one -> new LoggedMessage(one.position(), one.message(), List.of()))
-                            .toList();
+            var messages = forScan(session, scan, found);
             if (!messages.stream().allMatch(one -> sink.add(one.position(), one)) || found.size() < limit) {
                 return;
             }
             left -= limit;
             rest = rest.beyond(found.getLast().position());
         }
+    }
+
+    static List<LoggedMessage> forScan(Session session, ListRows.MessageScan scan, List<Found> found)
+            throws SQLException {
+        return scan.withRuns()
+                ? withRuns(session, found)
+                : found.stream()
+                        .map(one -> new LoggedMessage(one.position(), one.message(), List.of()))
+                        .toList();
     }
 
     // The sum keeps the planner to the indexes that are in the order of the scan.
@@ -170,7 +175,7 @@ final class MessageReads {
 
     // Positions do not follow the times of acceptance. Returns one below all wanted messages, or 0 if they are too many
     // to look at.
-    private static long floor(Session session, ListRows.MessageScan scan) throws SQLException {
+    static long floor(Session session, ListRows.MessageScan scan) throws SQLException {
         if (scan.since() == null || scan.after() > 0) {
             return 0;
         }

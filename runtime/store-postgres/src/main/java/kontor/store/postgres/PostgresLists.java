@@ -19,6 +19,7 @@ import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Sink;
 import kontor.kernel.backend.Slot;
+import kontor.kernel.backend.SubjectIndex;
 import kontor.kernel.model.Shape;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -83,6 +84,14 @@ final class PostgresLists implements ListRows {
                                         Sql.value(last)),
                                 row -> row.getLong(1))
                         .getFirst()));
+    }
+
+    @Override
+    public @Nullable SubjectIndex<SQLException> subjects() {
+        return nouns.subjects().isUsable()
+                ? (isForList, search) ->
+                        (isForList ? slowReads : reads).scan(session -> search.in(new PostgresSubjects(session)))
+                : null;
     }
 
     // --- runs

@@ -81,6 +81,9 @@ final class PostgresStore extends NodeStore {
             var figures = new Figures(meters);
             var reads = new Reads(database, figures);
             var writer = new PostgresWrites(reads, nouns, marker, figures);
+            if (mayChange) {
+                nouns.subjects().start();
+            }
             return new PostgresStore(nouns, reads, figures, writer, null);
         } catch (RuntimeException e) {
             database.close();
@@ -164,6 +167,7 @@ final class PostgresStore extends NodeStore {
     public void close() {
         try (var _ = reads.database()) {
             nouns.stopIndexing();
+            nouns.subjects().close();
             views.close();
             writer.close();
         }

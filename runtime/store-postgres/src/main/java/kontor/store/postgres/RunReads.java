@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads runs and their steps. */
 final class RunReads {
-    private static final String RUN = PackedBodies.EITHER + ", result";
+    static final String RUN = PackedBodies.EITHER + ", result";
     /** The columns of {@link #linked}. */
     static final String LINKED = "SELECT " + RUN + ", source, message, steps FROM {schema}.run WHERE ";
 

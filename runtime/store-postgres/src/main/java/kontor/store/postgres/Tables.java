@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -87,6 +88,12 @@ final class Tables {
             ALTER TABLE {schema}.run ADD packed bytea, ADD steps bytea, ALTER body DROP NOT NULL;
             ALTER TABLE {schema}.step ADD packed bytea, ALTER body DROP NOT NULL""";
 
+    /** The columns for the index of subjects, by table. The defaults mark the rows of earlier versions as not indexed. */
+    static final Map<String, String> SUBJECT_COLUMNS =
+            Map.of("message", """
+            ALTER TABLE {schema}.message ADD IF NOT EXISTS about bigint DEFAULT 0,
+              ADD IF NOT EXISTS holders text COLLATE "C" DEFAULT ''""", "run", "ALTER TABLE {schema}.run ADD IF NOT EXISTS row_key bigint DEFAULT 0");
+
     /** The statements that make an empty store. */
     static final List<String> ALL = List.of(SHARDS, MESSAGES, ENTITIES, DOCUMENTS, PostgresRoster.TABLE, SINCE_2);
 
@@ -144,6 +151,7 @@ final class Tables {
         } catch (SQLException e) {
             throw Failures.state(e).equals("42P07") ? foreign(e) : e;
         }
+        session.update(String.join(";", SUBJECT_COLUMNS.values()));
         for (var index : AddedIndex.ALL) {
             session.update("CREATE INDEX " + index.definition());
         }

@@ -118,7 +118,12 @@ final class Writer {
         long start = System.nanoTime();
         int races = 0;
         for (boolean trusting = true; ; trusting = false) {
-            var batch = new Batch(writes, epochs, store.shards(), bodies, trusting);
+            var batch = new Batch(
+                    writes,
+                    epochs,
+                    store.shards(),
+                    new Changes(bodies, nouns.subjects().hasColumns()),
+                    trusting);
             try {
                 if (commit(round, batch, writes, trusting)) {
                     batch.answer(figures, System.nanoTime() - start);

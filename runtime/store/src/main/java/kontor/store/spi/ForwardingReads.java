@@ -11,6 +11,7 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.Sought;
 import kontor.kernel.port.Queries;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -68,6 +69,12 @@ public abstract class ForwardingReads extends StoreLayer {
     @Override
     public CompletionStage<List<Message>> arrived(String type, Map<String, String> equals, Instant since, int limit) {
         return inner.arrived(type, equals, since, limit);
+    }
+
+    @Override
+    public CompletionStage<Page<Message>> arrivedSince(
+            String type, Instant since, @Nullable String cursor, Sought sought) {
+        return inner.arrivedSince(type, since, cursor, sought);
     }
 
     @Override
@@ -150,6 +157,18 @@ public abstract class ForwardingReads extends StoreLayer {
     @Override
     public CompletionStage<List<LoggedMessage>> messagesAfter(long position, int limit) {
         return inner.messagesAfter(position, limit);
+    }
+
+    @Override
+    public CompletionStage<Page<LoggedMessage>> messagesAbout(
+            String subject, @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
+        return inner.messagesAbout(subject, type, since, limit, cursor);
+    }
+
+    @Override
+    public CompletionStage<Page<RunRecord>> runsAbout(
+            String subject, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {
+        return inner.runsAbout(subject, state, rule, limit, cursor);
     }
 
     @Override

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The parts: {@link EntityContract}, {@link RowContract}, {@link AggregateContract}, {@link UniqueContract},
  * {@link MeaningContract}, {@link ShardContract}, {@link OperationContract}, {@link LogContract}, {@link FoldingContract},
- * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}, {@link WaitContract}, {@link EndedRunContract}.
+ * {@link PageContract}, {@link RetentionContract}, {@link FlowContract}, {@link WaitContract}, {@link EndedRunContract},
+ * {@link SubjectContract}.
  */
 public abstract class StoreContract
         implements EntityContract,
@@ -28,6 +29,7 @@ public abstract class StoreContract
                 EndedRunContract,
                 FlowContract,
                 WaitContract,
+                SubjectContract,
                 OperationContract,
                 LogContract,
                 PageContract,

@@ -15,6 +15,7 @@ import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Sink;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.backend.SlotLists;
+import kontor.kernel.backend.SubjectIndex;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
@@ -68,11 +69,13 @@ final class MemoryLists implements SlotLists {
     public CompletionStage<Void> messages(MessageScan scan, Sink<Long, LoggedMessage> sink) {
         return scan(
                 () -> (scan.newestFirst() ? tables.messages.before(scan.from()) : tables.messages.after(scan.from()))
-                        .filter(row ->
-                                (scan.type() == null || row.message.type().equals(scan.type()))
-                                        && (scan.since() == null
-                                                || !row.message.accepted().isBefore(scan.since()))),
+                        .filter(row -> row.isIn(scan)),
                 row -> sink.add(row.position, logged(row)));
+    }
+
+    @Override
+    public SubjectIndex<?> subjects() {
+        return new MemorySubjects(tables, this::logged);
     }
 
     @Override

@@ -165,6 +165,7 @@ public final class StoreStartup {
         var nouns = NounCatalog.prepare(db, models);
         db.recordInto(null);
         db.exec("COMMIT");
+        SubjectIndexing.complete(db, wal);
         return nouns;
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Paging;
 import kontor.kernel.backend.Sink;
+import kontor.kernel.backend.SubjectIndex;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.EntityRow;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Scans messages, runs and rows in SQLite. A run's position is its row number. */
 public final class SqliteLists implements ListRows {
-    private static final String MESSAGES =
+    public static final String MESSAGES =
             "SELECT " + RowMappers.MESSAGE + ", m.position, m.first_run, m.runs, m.event FROM k_message m WHERE ";
     /** A long scan is several statements, because each keeps the write-ahead log from being restarted. */
     private static final int PER_STATEMENT = 500;
@@ -82,7 +83,7 @@ public final class SqliteLists implements ListRows {
                                 found.isEmpty() ? CompletableFuture.completedStage(found) : readers.read(query));
     }
 
-    private static LoggedMessage logged(SqlConnection db, ResultSet message, boolean withRuns) throws SQLException {
+    static LoggedMessage logged(SqlConnection db, ResultSet message, boolean withRuns) throws SQLException {
         long first = message.getLong(13);
         long count = withRuns ? message.getLong(14) : 0;
         var runs = count == 0
@@ -102,7 +103,8 @@ public final class SqliteLists implements ListRows {
         return new LoggedMessage(message.getLong(12), message(db, message), runs);
     }
 
-    private static Message message(SqlConnection db, ResultSet row) throws SQLException {
+    /** Reads a row of {@link #MESSAGES}. */
+    public static Message message(SqlConnection db, ResultSet row) throws SQLException {
         long number = row.getLong(15);
         if (number == 0) {
             return RowMappers.message(row, 1);
@@ -148,7 +150,7 @@ public final class SqliteLists implements ListRows {
     }
 
     // No message before this position was accepted at or after the instant.
-    private static long firstPositionSince(SqlConnection db, Instant since) throws SQLException {
+    static long firstPositionSince(SqlConnection db, Instant since) throws SQLException {
         long blocks = db.number("SELECT coalesce(max(block), -1) + 1 FROM k_block");
         return db.first(
                                 "SELECT min(block) FROM k_block WHERE latest >= ?",
@@ -161,6 +163,12 @@ public final class SqliteLists implements ListRows {
     @Override
     public CompletionStage<Long> lastPosition() {
         return readers.read(db -> db.number("SELECT max(position) FROM k_message"));
+    }
+
+    @Override
+    public SubjectIndex<SQLException> subjects() {
+        return (isForList, search) ->
+                (isForList ? listReaders : readers).scan(false, db -> search.in(new SqliteSubjects(db)));
     }
 
     // --- runs
@@ -184,7 +192,7 @@ public final class SqliteLists implements ListRows {
     }
 
     // The index is named, because SQLite would rather scan all runs in order than sort a few.
-    private static String index(@Nullable RunState state) {
+    static String index(@Nullable RunState state) {
         return switch (state) {
             case null -> "";
             case COMPLETED -> "";
@@ -195,7 +203,7 @@ public final class SqliteLists implements ListRows {
     }
 
     // Repeats the condition of the partial index, because SQLite does not infer it from the state.
-    private static String isIn(RunState state) {
+    static String isIn(RunState state) {
         var is = "r.state = '" + state.word() + "'";
         return switch (state) {
             case COMPLETED, REFUSED -> is;

@@ -2,6 +2,7 @@ package kontor.store.embedded.schema;
 
 import java.sql.SQLException;
 import java.util.List;
+import kontor.kernel.message.SubjectKeys;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.embedded.sqlite.SqlConnection;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class SqliteSchema {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteSchema.class);
     /** The version of the tables' format. A store in a newer format is not opened. */
-    static final int FORMAT = 8;
+    static final int FORMAT = 9;
     /** The entry of a copy that says when it was made. */
     public static final String COPIED = "copied";
     /** How many positions one row of {@code k_block} covers. */
@@ -129,6 +130,7 @@ public final class SqliteSchema {
             since6(db);
             since7(db);
             since8(db);
+            since9(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -160,6 +162,7 @@ public final class SqliteSchema {
             since6(db);
             since7(db);
             since8(db);
+            since9(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -210,6 +213,23 @@ public final class SqliteSchema {
     private static void since8(SqlConnection db) throws SQLException {
         addColumn(db, "k_run", "steps", "BLOB");
         addColumn(db, "k_message", "event", "INTEGER");
+    }
+
+    /** Format 9 adds the index of subjects. Older messages, also those in an older log, get the defaults until the start has indexed them. */
+    private static void since9(SqlConnection db) throws SQLException {
+        addColumn(db, "k_message", "about", "INTEGER DEFAULT " + SubjectKeys.UNKNOWN);
+        addColumn(db, "k_message", "holders", "TEXT DEFAULT ''");
+        var indexes = List.of(
+                "k_message_about ON k_message(about) WHERE about IS NOT NULL",
+                "k_message_holders ON k_message(type, holders)",
+                "k_run_row ON k_run(row, message) WHERE row IS NOT NULL");
+        boolean hasMessages = db.number("SELECT max(position) FROM k_message") > 0;
+        for (int i = 0; i < indexes.size(); i++) {
+            if (hasMessages) {
+                LOG.info("building index {} of {} for subjects", i + 1, indexes.size());
+            }
+            db.exec("CREATE INDEX IF NOT EXISTS " + indexes.get(i));
+        }
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.

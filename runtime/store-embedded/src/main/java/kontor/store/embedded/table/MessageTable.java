@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
+import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.rows.WriteConflicts;
 import kontor.store.embedded.schema.JsonColumns;
 import kontor.store.embedded.schema.PackedColumns;
@@ -59,7 +60,7 @@ final class MessageTable {
     void appendDerived(Message message, long event) throws SQLException {
         long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, depth, reply,"
-                        + " event) VALUES(?, ?, ?, ?, ?, ?, ?, ?, '', '', ?, ?, ?) ON CONFLICT(id, source) DO NOTHING",
+                        + " event, about, holders) VALUES(?, ?, ?, ?, ?, ?, ?, ?, '', '', ?, ?, ?, ?, ?) ON CONFLICT(id, source) DO NOTHING",
                 next(),
                 message.source(),
                 message.id(),
@@ -70,7 +71,9 @@ final class MessageTable {
                 TimeColumns.of(message.accepted()),
                 message.depth(),
                 JsonColumns.reply(message.replyTo()),
-                event);
+                event,
+                SubjectKeys.of(message),
+                SubjectKeys.holders(message));
         appended(message, added);
     }
 
@@ -81,7 +84,8 @@ final class MessageTable {
         var provenance = encoded.provenance(message);
         long added = db.update(
                 "INSERT INTO k_message(position, source, id, type, subject, shard, time, accepted, data, hash, cause,"
-                        + " depth, reply, pending, first_run, runs) VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
+                        + " depth, reply, pending, first_run, runs, about, holders)"
+                        + " VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
                         + " ON CONFLICT(id, source) DO NOTHING",
                 next(),
                 message.source(),
@@ -98,7 +102,9 @@ final class MessageTable {
                 JsonColumns.reply(message.replyTo()),
                 pending ? 1 : null,
                 runs == 0 ? null : firstRun,
-                runs == 0 ? null : runs);
+                runs == 0 ? null : runs,
+                SubjectKeys.of(message),
+                SubjectKeys.holders(message));
         appended(message, added);
         if (pending || runs > 0) {
             recentData.put(last, data.text());
