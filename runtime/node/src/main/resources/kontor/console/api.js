@@ -183,3 +183,10 @@ export function follow({ type, newest, onEvents, onState, onGap }) {
     };
   });
 }
+
+/** Returns the next page that has an item. A filter without an index yields empty pages while the node searches. */
+export async function firstFound(path, query, signal) {
+  let page = await get(path, query, signal);
+  while (!page.items.length && page.cursor) page = await get(path, { ...query, cursor: page.cursor }, signal);
+  return page;
+}

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
-import { get, post, encode } from "./api.js";
+import { firstFound, get, post, encode } from "./api.js";
 import { Failure, Json, Page, State, Table, Time, h, link, options, useLoad, usePages } from "./ui.js";
 import { Gap, eventColumns, eventRow, merge, useStream } from "./overview.js";
 import { parse, text } from "./exact.js";
@@ -94,16 +94,17 @@ export function SendOnly({ query }) {
 export function EventList({ query }) {
   const [sending, setSending] = useState(query.send !== undefined);
   const [type, setType] = useState(query.type || "");
+  const [subject, setSubject] = useState(query.subject || "");
   const [live, setLive] = useState(true);
   const { events, state, gap } = useStream(100, !live, type);
-  const pages = usePages([type]);
-  const { data, error, reload } = useLoad((signal) => get("/events", { type, cursor: pages.cursor, limit: 50 }, signal), [type, pages.cursor], live ? 5000 : 0);
+  const pages = usePages([type, subject]);
+  const { data, error, reload } = useLoad((signal) => (subject ? firstFound : get)("/events", { type, subject, cursor: pages.cursor, limit: 50 }, signal), [type, subject, pages.cursor], live ? 5000 : 0);
   const { data: known } = useLoad(types, []);
   useEffect(() => {
     // The list has the events from before the stream connected or reconnected.
     if (state === "live") reload();
   }, [state]);
-  const shown = live && !pages.cursor ? merge(events, data?.items || []) : data?.items || [];
+  const shown = live && !pages.cursor ? merge(events.filter((event) => !subject || event.subject === subject), data?.items || []) : data?.items || [];
   return h(
     Page,
     { title: "Events", actions: may("send") ? [h("button", { class: "primary", onClick: () => setSending(true) }, "Send an event …")] : null },
@@ -112,12 +113,13 @@ export function EventList({ query }) {
       "div",
       { class: "filters" },
       h("label", null, "Type", h("input", { list: "types", value: type, placeholder: "all", onChange: (e) => setType(e.target.value.trim()) }), h("datalist", { id: "types" }, (known?.names || []).map(({ name }) => h("option", { value: name })))),
+      h("label", null, "About", h("input", { key: subject, type: "search", defaultValue: subject, placeholder: "an id", onChange: (e) => setSubject(e.target.value.trim()) })),
       h("button", { onClick: () => setLive(!live) }, live ? "Pause" : "Resume"),
       h(State, { state: live ? state : "paused" }),
       h(Gap, { gap: live && gap }),
     ),
     h(Failure, { error }),
-    h(Table, { columns: eventColumns, rows: shown.slice(0, 100).map(eventRow), empty: !data ? (error ? "" : "Loading …") : type ? `No ${type} yet.` : ["No events yet. ", h("button", { class: "plain link", onClick: () => setSending(true) }, "Send one"), "."] }),
+    h(Table, { columns: eventColumns, rows: shown.slice(0, 100).map(eventRow), empty: !data ? (error ? "" : "Loading …") : subject ? "No such events." : type ? `No ${type} yet.` : ["No events yet. ", h("button", { class: "plain link", onClick: () => setSending(true) }, "Send one"), "."] }),
     pages.pager(data?.cursor),
   );
 }
@@ -138,7 +140,7 @@ export function EventPage({ id }) {
             h(
               "dl",
               { class: "facts card" },
-              [["Id", data.id], ["From", data.source], ["About", data.subject], ["When", h(Time, { at: data.time })], ["Cause", h(Cause, { cause: data.cause })]].map(([name, value]) => [h("dt", null, name), h("dd", null, value)]),
+              [["Id", data.id], ["From", data.source], ["About", h("a", { href: `#/events?${new URLSearchParams({ subject: data.subject })}`, title: "All events about it" }, data.subject)], ["When", h(Time, { at: data.time })], ["Cause", h(Cause, { cause: data.cause })]].map(([name, value]) => [h("dt", null, name), h("dd", null, value)]),
             ),
             h("h2", null, "Runs it started"),
             h(Table, {

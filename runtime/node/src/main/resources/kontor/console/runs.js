@@ -1,6 +1,6 @@
 import { useState } from "./lib/hooks.js";
 import { may } from "./access.js";
-import { bytes, encode, get, save } from "./api.js";
+import { firstFound, bytes, encode, get, save } from "./api.js";
 import { inItsPlace, queuedAt } from "./flow.js";
 import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
 import { Bulk } from "./bulk.js";
@@ -19,19 +19,12 @@ function States({ counts, state, rule, release, subject }) {
   return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release || subject ? null : counts ? counted(counts[word]) : "–")));
 }
 
-/** Returns the next page that has a run. A filter without an index yields empty pages while the node searches. */
-async function firstFound(query, signal) {
-  let page = await get("/runs", query, signal);
-  while (!page.items.length && page.cursor) page = await get("/runs", { ...query, cursor: page.cursor }, signal);
-  return page;
-}
-
 export function RunList({ query }) {
   const [chosen, setChosen] = useState(new Map());
   const [every, setEvery] = useState(false);
   const { state = "", rule = "", release = "", subject = "" } = query;
   const pages = usePages([state, rule, release, subject]);
-  const { data, error, reload } = useLoad((signal) => firstFound({ state, rule, release, subject, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, subject, pages.cursor], subject ? 0 : 3000);
+  const { data, error, reload } = useLoad((signal) => firstFound("/runs", { state, rule, release, subject, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, subject, pages.cursor], subject ? 0 : 3000);
   const { data: counts } = useLoad((signal) => runStates(rule, signal), [rule], 3000);
   const { data: rules } = useLoad((signal) => get("/rules", {}, signal), []);
   const { data: releases } = useReleases();

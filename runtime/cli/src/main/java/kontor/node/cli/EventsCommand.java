@@ -39,6 +39,9 @@ final class EventsCommand extends ListingCommand {
     @Option(names = "--type", paramLabel = "TYPE", description = "Only messages of this type.")
     private @Nullable String type;
 
+    @Option(names = "--subject", paramLabel = "ID", description = "Only messages about this id.")
+    private @Nullable String subject;
+
     @Option(
             names = "--since",
             paramLabel = "TIME",
@@ -60,7 +63,10 @@ final class EventsCommand extends ListingCommand {
         if (follow) {
             return follow(client);
         }
-        return list(client, ApiPath.of("events").with("type", type).with("since", since), "no message matches");
+        return list(
+                client,
+                ApiPath.of("events").with("type", type).with("subject", subject).with("since", since),
+                "no message matches");
     }
 
     private int one(NodeClient client, String id) {
@@ -118,6 +124,9 @@ final class EventsCommand extends ListingCommand {
         var width = Screen.width();
         var shown = new long[1];
         new EventFollower(client, type, err()).follow(since, message -> {
+            if (subject != null && !subject.equals(message.path("subject").asText())) {
+                return true;
+            }
             out().println(json() ? Json.text(message) : followed(message, width));
             // A closed pipe, as after head, shows only in checkError.
             return !out().checkError() && ++shown[0] < max;

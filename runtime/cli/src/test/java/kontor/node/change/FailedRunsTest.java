@@ -107,11 +107,16 @@ class FailedRunsTest {
             assertThat(reader.get("/runs/" + run + "/export").status()).isEqualTo(403);
             assertThat(operator.get("/runs/" + run).text()).contains("KON-5001").doesNotContain("Codes.java");
             assertThat(operator.get("/runs?subject=s-1").each("id")).isEmpty();
+            assertThat(site.root().get("/events?subject=s-1").each("type")).contains("Sale.plain");
+            assertThat(site.key("guests", "'read:noun:Guest'", "{}")
+                            .get("/events?subject=s-1&limit=1")
+                            .text())
+                    .isEqualTo(site.root().get("/events?subject=nobody").text());
         }
     }
 
     @Test
-    void theRunsOfASubjectAreFoundBehindMoreThanOneRequestSearches() throws Exception {
+    void theRunsOfASubjectAreFoundOnTheFirstPageBehindManyOthers() throws Exception {
         try (var stage = start()) {
             var till = stage.operator();
             var old = Till.fail(till, "plain", "1");
@@ -121,11 +126,20 @@ class FailedRunsTest {
             }
 
             var first = till.get("/runs?subject=1&limit=1");
-            assertThat(first.get("items")).isEmpty();
-            assertThat(first.hasNonNull("cursor")).isTrue();
+            assertThat(first.at("/items/0/id").asText()).isEqualTo(old);
             assertThat(kontor("runs", "--subject", "1", "--limit", "1", "--url", till.url())
                             .out())
                     .contains(old);
+            assertThat(till.get("/events?subject=1&limit=1")
+                            .at("/items/0/runs/0/id")
+                            .asText())
+                    .isEqualTo(old);
+            assertThat(till.get("/events?subject=1&type=Sale.keyed").get("items"))
+                    .isEmpty();
+            assertThat(kontor("events", "--subject", "1", "--since", "1h", "--url", till.url())
+                            .out())
+                    .contains("Sale.plain")
+                    .doesNotContain("Sale.keyed");
         }
     }
 

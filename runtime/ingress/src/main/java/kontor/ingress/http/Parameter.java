@@ -47,6 +47,7 @@ public record Parameter(String in, String schema, String description) {
                     "forget",
                     new Parameter("query", "boolean", "Also destroy the key of the person's data, permanently")),
             Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
+            Map.entry("events:subject", new Parameter("query", "string", "Only messages about this subject")),
             Map.entry("runs:subject", new Parameter("query", "string", "Only runs about this subject")),
             Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
             Map.entry(

@@ -40,11 +40,15 @@ public final class RoleFilter {
 
     /** Returns the requested page, topped up from further pages if items were filtered out. */
     public <T> Page<T> page(Pages<T> pages, Predicate<T> visible) {
+        return call.rights().hasAll(READ)
+                ? Futures.await(pages.read(call.query().limit(), call.query().text("cursor")))
+                : filtered(pages, visible);
+    }
+
+    /** Like {@link #page}, for a test that also applies to a caller who may read everything. */
+    public <T> Page<T> filtered(Pages<T> pages, Predicate<T> visible) {
         int limit = call.query().limit();
         var cursor = call.query().text("cursor");
-        if (call.rights().hasAll(READ)) {
-            return Futures.await(pages.read(limit, cursor));
-        }
         var items = new ArrayList<T>();
         for (int i = 0; i < MAX_READS; i++) {
             int wanted = limit - items.size();
@@ -54,6 +58,7 @@ public final class RoleFilter {
             // The store returns a short page if its items are large.
             if (cursor == null
                     || items.size() == limit
+                    || (page.items().isEmpty() && call.rights().hasAll(READ))
                     || (!items.isEmpty() && page.items().size() < wanted)) {
                 break;
             }

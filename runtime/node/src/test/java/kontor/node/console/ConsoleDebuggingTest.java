@@ -22,6 +22,13 @@ class ConsoleDebuggingTest {
             var page = window.page();
             var run = Till.fail(stage.operator(), "undone", "s-1");
             Till.fail(stage.operator(), "plain", "s-2");
+            page.navigate(stage.node().url() + "/#/events?subject=s-2");
+            assertThat(page.locator("tbody")).containsText("Sale.plain");
+            page.getByLabel("About").fill("s-1");
+            page.keyboard().press("Enter");
+            assertThat(page.locator("tbody")).containsText("Sale.undone");
+            assertThat(page.locator("tbody")).not().containsText("Sale.plain");
+
             page.navigate(stage.node().url() + "/#/runs");
             assertThat(page.locator("tbody")).containsText("Till.plain");
 

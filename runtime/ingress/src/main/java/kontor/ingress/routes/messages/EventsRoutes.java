@@ -30,9 +30,11 @@ import kontor.kernel.message.Admission.Inbound;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.message.SameContent;
+import kontor.kernel.model.Sizes;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -81,6 +83,7 @@ public final class EventsRoutes {
                                 Messages.class,
                                 this::list,
                                 "type",
+                                "events:subject",
                                 "since",
                                 "limit",
                                 "cursor")
@@ -254,9 +257,20 @@ public final class EventsRoutes {
     private Reply list(Call call) {
         var query = call.query();
         var filter = new RoleFilter(context, call);
-        filter.requireType(query.text("type"));
+        var type = query.text("type");
+        filter.requireType(type);
+        var since = query.instant("since");
+        var subject = query.text("subject");
+        // Hidden messages are skipped here, since an empty page with a cursor would show that a subject has some.
         var page = filter.page(
-                (limit, cursor) -> context.store().messages(query.text("type"), query.instant("since"), limit, cursor),
+                (limit, cursor) -> subject == null
+                        ? context.store().messages(type, since, limit, cursor)
+                        : Queries.matching(
+                                (most, place) -> context.store().messagesAbout(subject, type, since, most, place),
+                                filter::sees,
+                                one -> Sizes.of(one.message().data()),
+                                limit,
+                                cursor),
                 filter::sees);
         var messages = page.items().stream().map(MessageView::of);
         return Reply.json(200, new Messages(messages.toList(), page.cursor()));

@@ -2,7 +2,6 @@ package kontor.ingress.routes.operations;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -16,6 +15,7 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.access.Permission;
 import kontor.kernel.model.RuleModel;
+import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Queries;
@@ -174,24 +174,26 @@ public final class RunsRoutes {
         var subject = query.text("subject");
         // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess
         // them.
-        Predicate<RunRecord> isAbout =
-                run -> (Objects.equals(subject, run.subject()) || Objects.equals(subject, run.row()))
-                        && filter.missing(run) == null
-                        && (release == null || run.release().id().equals(release));
-        var page = filter.page(
-                (limit, cursor) -> {
-                    if (subject != null) {
-                        return Queries.runsMatching(context.store(), isAbout, state, rule, limit, cursor);
-                    }
-                    return release == null
-                            ? context.store().runs(state, rule, limit, cursor)
-                            : context.store().runsOf(release, state, rule, limit, cursor);
-                },
-                run -> filter.seesRule(run.rule()));
+        Predicate<RunRecord> isShown = run -> filter.missing(run) == null
+                && (release == null || run.release().id().equals(release));
+        RoleFilter.Pages<RunRecord> pages = (limit, cursor) -> {
+            if (subject != null) {
+                return Queries.matching(
+                        (most, place) -> context.store().runsAbout(subject, state, rule, most, place),
+                        isShown,
+                        run -> Sizes.of(run.result()),
+                        limit,
+                        cursor);
+            }
+            return release == null
+                    ? context.store().runs(state, rule, limit, cursor)
+                    : context.store().runsOf(release, state, rule, limit, cursor);
+        };
         // The row of a branch is the place of its item, and not an entity's id.
-        var runs = page.items().stream()
-                .filter(run -> subject == null || subject.equals(run.subject()) || !branches.isBranch(run))
-                .map(new RunViews(filter)::listed);
+        var page = subject == null
+                ? filter.page(pages, run -> filter.seesRule(run.rule()))
+                : filter.filtered(pages, run -> subject.equals(run.subject()) || !branches.isBranch(run));
+        var runs = page.items().stream().map(new RunViews(filter)::listed);
         return Reply.json(200, new HiddenTokens(context, call).inList(new Runs(runs.toList(), page.cursor())));
     }
 
