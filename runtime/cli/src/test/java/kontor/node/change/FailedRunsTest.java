@@ -108,7 +108,7 @@ class FailedRunsTest {
             assertThat(operator.get("/runs/" + run).text()).contains("KON-5001").doesNotContain("Codes.java");
             assertThat(operator.get("/runs?subject=s-1").each("id")).isEmpty();
             assertThat(site.root().get("/events?subject=s-1").each("type")).contains("Sale.plain");
-            assertThat(site.key("guests", "'read:noun:Guest'", "{}")
+            assertThat(site.key("keyed", "'read:Sale.keyed'", "{}")
                             .get("/events?subject=s-1&limit=1")
                             .text())
                     .isEqualTo(site.root().get("/events?subject=nobody").text());

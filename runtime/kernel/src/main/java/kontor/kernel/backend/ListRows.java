@@ -48,9 +48,10 @@ public interface ListRows {
      * @param newestFirst whether it goes to lower positions
      * @param withRuns whether the messages' runs are wanted; a business waits for the scans without them
      */
-    record MessageScan(
-            @Nullable String type, @Nullable Instant since, long from, boolean newestFirst, boolean withRuns) {
+    record MessageScan(@Nullable String type, @Nullable Instant since, long from, boolean newestFirst, boolean withRuns)
+            implements SubjectRows.Scan {
         /** Returns the position above which all wanted messages are. */
+        @Override
         public long after() {
             return newestFirst ? 0 : from;
         }

@@ -1,9 +1,9 @@
 package kontor.kernel.backend;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -13,6 +13,23 @@ import org.jspecify.annotations.Nullable;
 /** The reads of an index of {@link SubjectKeys}, on one connection. They block, and fail with {@code X}. */
 @ApiStatus.Internal
 public interface SubjectRows<X extends Exception> {
+    /** What the reads need to know of a {@code ListRows.MessageScan}. */
+    interface Scan {
+        @Nullable
+        String type();
+
+        @Nullable
+        Instant since();
+
+        long from();
+
+        long after();
+
+        boolean newestFirst();
+
+        boolean withRuns();
+    }
+
     /** The messages that have one of these keys, one of these ids, or the scan's type and one of these holders. */
     record Selection(Collection<Long> keys, Collection<String> ids, Collection<String> holders) {}
 
@@ -26,13 +43,13 @@ public interface SubjectRows<X extends Exception> {
     List<String> holders(String type) throws X;
 
     /** Returns at least the first {@code limit} positions of a selection from the beginning of a scan, in any order. */
-    List<Long> positions(Selection selection, MessageScan scan, int limit) throws X;
+    List<Long> positions(Selection selection, Scan scan, int limit) throws X;
 
     /** Returns a position below all messages that are recent enough for a scan. */
-    long floor(MessageScan scan) throws X;
+    long floor(Scan scan) throws X;
 
     /** Returns those of these messages that have the scan's type and are recent enough, in any order. */
-    List<LoggedMessage> messages(List<Long> positions, MessageScan scan) throws X;
+    List<LoggedMessage> messages(List<Long> positions, Scan scan) throws X;
 
     /** Finds the runs of these messages. */
     List<RunPlace> runsOfMessages(List<Long> positions, @Nullable RunState state, @Nullable String rule) throws X;

@@ -11,10 +11,13 @@ import java.util.List;
  * @param keys what follows the table's name in {@code CREATE INDEX}
  */
 record AddedIndex(String name, String table, String column, String keys) {
+    /** So many positions share a key of {@code message_holders}, which PostgreSQL then stores once. */
+    static final int BLOCK = 128;
+
     // A query in the order of the sum cannot walk the primary key instead, whatever the statistics say.
     static final List<AddedIndex> SUBJECTS = List.of(
             new AddedIndex("message_about", "message", "about", "(about, (position + 0)) WHERE about IS NOT NULL"),
-            new AddedIndex("message_holders", "message", "holders", "(type, holders, (position + 0))"),
+            new AddedIndex("message_holders", "message", "holders", "(type, holders, (position / " + BLOCK + "))"),
             new AddedIndex("run_row", "run", "row_key", "(row_key, (position + 0)) WHERE is_row"));
 
     static final List<AddedIndex> ALL = SUBJECTS;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import kontor.kernel.backend.ListRows;
 import kontor.kernel.backend.Sink;
+import kontor.kernel.backend.SubjectRows;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
@@ -151,8 +152,7 @@ final class MessageReads {
         }
     }
 
-    static List<LoggedMessage> forScan(Session session, ListRows.MessageScan scan, List<Found> found)
-            throws SQLException {
+    static List<LoggedMessage> forScan(Session session, SubjectRows.Scan scan, List<Found> found) throws SQLException {
         return scan.withRuns()
                 ? withRuns(session, found)
                 : found.stream()
@@ -175,7 +175,7 @@ final class MessageReads {
 
     // Positions do not follow the times of acceptance. Returns one below all wanted messages, or 0 if they are too many
     // to look at.
-    static long floor(Session session, ListRows.MessageScan scan) throws SQLException {
+    static long floor(Session session, SubjectRows.Scan scan) throws SQLException {
         if (scan.since() == null || scan.after() > 0) {
             return 0;
         }

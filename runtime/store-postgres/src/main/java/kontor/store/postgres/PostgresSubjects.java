@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.backend.SubjectRows;
 import kontor.kernel.message.SubjectKeys;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -39,24 +38,27 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
     }
 
     @Override
-    public List<Long> positions(Selection selection, MessageScan scan, int limit) throws SQLException {
+    public List<Long> positions(Selection selection, Scan scan, int limit) throws SQLException {
         var beyond = Sql.and(scan.newestFirst() ? "position + 0 < " : "position + 0 > ", scan.from());
-        var first = Sql.of(
-                beyond,
-                " ORDER BY position + 0" + (scan.newestFirst() ? " DESC" : "") + " LIMIT ",
-                Sql.value(limit),
-                ") m");
+        var direction = scan.newestFirst() ? " DESC" : "";
+        var first = Sql.of("position + 0" + direction + " LIMIT ", Sql.value(limit), ") m");
+        var block = "position / " + AddedIndex.BLOCK;
         var each = ") u(k), LATERAL (SELECT position FROM {schema}.message WHERE ";
         return inOrder(
                 Sql.of(
                         "SELECT position FROM unnest(",
                         array(selection.keys()),
                         each + "about = k",
+                        beyond,
+                        " ORDER BY ",
                         first,
                         " UNION ALL SELECT position FROM unnest(",
                         Sql.value(selection.holders().toArray(String[]::new)),
                         "::text[]" + each + "holders = k AND type = ",
                         Sql.value(Objects.requireNonNullElse(scan.type(), "")),
+                        Sql.and(block + (scan.newestFirst() ? " <= " : " >= "), scan.from() / AddedIndex.BLOCK),
+                        beyond,
+                        " ORDER BY " + block + direction + ", ",
                         first,
                         " UNION ALL SELECT position FROM (SELECT position FROM {schema}.message WHERE id",
                         Session.anyOf(selection.ids()),
@@ -71,12 +73,12 @@ record PostgresSubjects(Session session) implements SubjectRows<SQLException> {
     }
 
     @Override
-    public long floor(MessageScan scan) throws SQLException {
+    public long floor(Scan scan) throws SQLException {
         return MessageReads.floor(session, scan);
     }
 
     @Override
-    public List<LoggedMessage> messages(List<Long> positions, MessageScan scan) throws SQLException {
+    public List<LoggedMessage> messages(List<Long> positions, Scan scan) throws SQLException {
         var sql = Sql.of(
                 MessageReads.SELECT,
                 at("message", positions),

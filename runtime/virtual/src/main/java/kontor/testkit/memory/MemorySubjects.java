@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.backend.SubjectIndex;
 import kontor.kernel.backend.SubjectRows;
 import kontor.kernel.port.Store.LoggedMessage;
@@ -36,7 +35,7 @@ record MemorySubjects(MemoryTables tables, Function<MessageLog.Row, LoggedMessag
     }
 
     @Override
-    public List<Long> positions(Selection selection, MessageScan scan, int limit) {
+    public List<Long> positions(Selection selection, Scan scan, int limit) {
         var log = tables.messages;
         var none = Collections.<Long>emptyNavigableSet();
         return Stream.of(
@@ -52,12 +51,12 @@ record MemorySubjects(MemoryTables tables, Function<MessageLog.Row, LoggedMessag
     }
 
     @Override
-    public long floor(MessageScan scan) {
+    public long floor(Scan scan) {
         return 0;
     }
 
     @Override
-    public List<LoggedMessage> messages(List<Long> positions, MessageScan scan) {
+    public List<LoggedMessage> messages(List<Long> positions, Scan scan) {
         return at(positions).filter(row -> row.isIn(scan)).map(logged).toList();
     }
 

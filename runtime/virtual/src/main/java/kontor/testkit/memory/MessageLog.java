@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import kontor.kernel.backend.ListRows.MessageScan;
+import kontor.kernel.backend.SubjectRows;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.SubjectKeys;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class MessageLog {
             this.pending = pending;
         }
 
-        boolean isIn(MessageScan scan) {
+        boolean isIn(SubjectRows.Scan scan) {
             return (scan.type() == null || message.type().equals(scan.type()))
                     && (scan.since() == null || !message.accepted().isBefore(scan.since()));
         }

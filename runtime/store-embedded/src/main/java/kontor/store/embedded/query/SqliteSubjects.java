@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import kontor.kernel.backend.ListRows.MessageScan;
 import kontor.kernel.backend.SubjectRows;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.run.RunRecord;
@@ -36,7 +35,7 @@ record SqliteSubjects(SqlConnection db) implements SubjectRows<SQLException> {
     }
 
     @Override
-    public List<Long> positions(Selection selection, MessageScan scan, int limit) throws SQLException {
+    public List<Long> positions(Selection selection, Scan scan, int limit) throws SQLException {
         var lists = new ArrayList<Sql>();
         selection.keys().forEach(key -> lists.add(Sql.of("k_message_about WHERE about = ", Sql.value(key))));
         selection.ids().forEach(id -> lists.add(Sql.of("k_message_identity WHERE id = ", Sql.value(id))));
@@ -58,13 +57,13 @@ record SqliteSubjects(SqlConnection db) implements SubjectRows<SQLException> {
     }
 
     @Override
-    public long floor(MessageScan scan) throws SQLException {
+    public long floor(Scan scan) throws SQLException {
         return SqliteLists.firstPositionSince(db, Objects.requireNonNull(scan.since())) - 1;
     }
 
     // Here and below, a plus keeps SQLite from the index of that column.
     @Override
-    public List<LoggedMessage> messages(List<Long> positions, MessageScan scan) throws SQLException {
+    public List<LoggedMessage> messages(List<Long> positions, Scan scan) throws SQLException {
         return list(
                 Sql.of(
                         SqliteLists.MESSAGES + "m.position",
