@@ -21,6 +21,7 @@ import kontor.kernel.shard.EachState;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder.Place;
 import kontor.sdk.words.Sort;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +48,10 @@ public interface ListRows {
      * @param newestFirst whether it goes to lower positions
      * @param withRuns whether the messages' runs are wanted; a business waits for the scans without them
      */
-    record MessageScan(
-            @Nullable String type, @Nullable Instant since, long from, boolean newestFirst, boolean withRuns) {
+    record MessageScan(@Nullable String type, @Nullable Instant since, long from, boolean newestFirst, boolean withRuns)
+            implements SubjectRows.Scan {
         /** Returns the position above which all wanted messages are. */
+        @Override
         public long after() {
             return newestFirst ? 0 : from;
         }
@@ -100,6 +102,12 @@ public interface ListRows {
     CompletionStage<Void> storedRows(String noun, @Nullable String after, Sink<String, JsonNode> sink);
 
     // --- shortcuts
+
+    /** Returns the index of subjects, or null while there is none and searches must scan. Once there, it must stay. */
+    @ApiStatus.Internal
+    default @Nullable SubjectIndex<?> subjects() {
+        return null;
+    }
 
     /** Returns the ids of the first rows that match after an id, in order. The default reads the whole of those rows. */
     default CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit) {

@@ -34,12 +34,18 @@ final class Catalog extends Nouns<NounTable> {
     private final WastefulQueries wasteful = new WastefulQueries(Indexing.SORTED);
     private final Database database;
     private final boolean mayChange;
+    private final SubjectUpkeep subjects;
     private volatile @Nullable IndexBuild build;
 
     Catalog(Database database, boolean mayChange) {
         super(NounTable::noun);
         this.database = database;
         this.mayChange = mayChange;
+        this.subjects = new SubjectUpkeep(database);
+    }
+
+    SubjectUpkeep subjects() {
+        return subjects;
     }
 
     boolean mayChange() {
@@ -53,6 +59,7 @@ final class Catalog extends Nouns<NounTable> {
         use(models.isEmpty() ? List.of() : database.despiteStalls(session -> migratePatiently(session, models)));
         if (mayChange && !models.isEmpty()) {
             index(isRunning);
+            subjects.wake();
         }
     }
 
