@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.store.spi.Diagnosis;
 
-/** Compares the indexes that some tables have with those of their nouns' {@code @Indexed} fields. */
+/** Compares the indexes that some tables have with those of their nouns' {@code @Indexed} fields, and with each {@link AddedIndex}. */
 final class Indexes {
     /** Whether a session is changing the indexes. */
     enum Activity {
@@ -40,6 +41,11 @@ final class Indexes {
     Indexes(Session session, List<NounTable> tables) throws SQLException {
         this.tables = tables;
         tables.forEach(table -> wanted.putAll(definitions(table)));
+        for (var index : AddedIndex.ALL) {
+            if (index.hasColumn(session)) {
+                wanted.put(index.name(), index.definition());
+            }
+        }
         unused.addAll(present(session).keySet());
         unused.removeAll(wanted.keySet());
         if (!unused.isEmpty() && activity(session) != Activity.NONE) {
@@ -68,17 +74,25 @@ final class Indexes {
     }
 
     private String[] tableNames() {
-        return tables.stream().map(NounTable::name).toArray(String[]::new);
+        return Stream.concat(
+                        tables.stream().map(NounTable::name),
+                        AddedIndex.ALL.stream().map(AddedIndex::table))
+                .toArray(String[]::new);
     }
 
     /** Returns for each index whether it is valid. */
     private Map<String, Boolean> present(Session session) throws SQLException {
         var present = new HashMap<String, Boolean>();
-        session.query("""
+        session.query(
+                        """
                         SELECT i.relname, indisvalid
                         FROM pg_index JOIN pg_class i ON i.oid = indexrelid JOIN pg_class t ON t.oid = indrelid
                         WHERE t.relnamespace = '{schema}'::regnamespace AND t.relname = ANY(?::text[])
-                          AND starts_with(i.relname, 'by' || substring(t.relname FROM '[0-9]+') || '_')""", row -> Map.entry(row.getString(1), row.getBoolean(2)), (Object) tableNames())
+                          AND (i.relname = ANY(?::text[])
+                            OR starts_with(i.relname, 'by' || substring(t.relname FROM '[0-9]+') || '_'))""",
+                        row -> Map.entry(row.getString(1), row.getBoolean(2)),
+                        tableNames(),
+                        wanted.keySet().toArray(String[]::new))
                 .forEach(index -> present.put(index.getKey(), index.getValue()));
         return present;
     }

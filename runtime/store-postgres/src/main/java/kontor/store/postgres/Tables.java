@@ -144,6 +144,9 @@ final class Tables {
         } catch (SQLException e) {
             throw Failures.state(e).equals("42P07") ? foreign(e) : e;
         }
+        for (var index : AddedIndex.ALL) {
+            session.update("CREATE INDEX " + index.definition());
+        }
         session.update("INSERT INTO {schema}.store VALUES (?, ?, gen_random_uuid())", FORMAT, shards);
         session.update("INSERT INTO {schema}.shard SELECT generate_series(0, ? - 1), 0, 0, 0, 0", shards);
     }
