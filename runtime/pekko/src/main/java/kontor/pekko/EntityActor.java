@@ -7,6 +7,7 @@ import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityMachine;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.entity.Leases;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues.Value;
 import kontor.kernel.flow.TransactionRow;
@@ -340,6 +341,11 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
             if (!pending.isEmpty()) {
                 shard.tell(new ShardCommand.Caused(pending));
             }
+        }
+
+        @Override
+        public Leases leases() {
+            return shard.incarnation().leases();
         }
 
         @Override

@@ -45,6 +45,7 @@ final class NodeJson {
                 new NamedType(EntityCommand.Prepare.class, "prepare"),
                 new NamedType(EntityAnswer.Prepared.class, "prepared"),
                 new NamedType(EntityAnswer.Contended.class, "contended"),
+                new NamedType(EntityAnswer.Stale.class, "stale"),
                 new NamedType(EntityAnswer.Done.class, "done"),
                 new NamedType(EntityAnswer.Refused.class, "refused"),
                 new NamedType(EntityAnswer.Unavailable.class, "unavailable"),

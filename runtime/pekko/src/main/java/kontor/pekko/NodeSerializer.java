@@ -51,6 +51,7 @@ final class NodeSerializer extends SerializerWithStringManifest {
             Map.entry(EntityAnswer.Unavailable.class, "entity-unavailable"),
             Map.entry(EntityAnswer.Prepared.class, "entity-prepared"),
             Map.entry(EntityAnswer.Contended.class, "entity-contended"),
+            Map.entry(EntityAnswer.Stale.class, "entity-stale"),
             Map.entry(EntityState.class, "entity-state"),
             Map.entry(Allowance.class, "allowance"),
             Map.entry(ShardActor.ShardStopped.class, "gone"));

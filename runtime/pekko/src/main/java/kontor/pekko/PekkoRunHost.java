@@ -34,6 +34,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EntityCalls;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
@@ -95,7 +96,7 @@ final class PekkoRunHost implements RunHost {
     }
 
     private void endNow(End end) {
-        execution.over = true;
+        execution.end();
         traces.ended(end);
         localShard.tell(new ShardCommand.Finish(execution.run, execution.token, NOTHING, end));
         runs.forget(execution.run, execution.token);
@@ -148,7 +149,7 @@ final class PekkoRunHost implements RunHost {
 
     private void timeOut(AttemptTimeout timeout) {
         if (!execution.over) {
-            execution.over = true;
+            execution.end();
             var thread = execution.thread;
             var end = timeout.abandonedAt(thread == null ? null : StackTraces.ofThread(thread.getStackTrace()));
             traces.ended(end);
@@ -326,15 +327,29 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public EntityAnswer entity(EntityRequest request) {
-        return available(answerTo(request));
+        boolean isInside = localShard.incarnation().contains(request.id());
+        if (!isInside) {
+            awaitDurable();
+        }
+        var begun = begin(request);
+        execution.entityCall = begun;
+        if (execution.over) {
+            abandon();
+        }
+        var call = new EntityCall(node, model, localShard, begun.request());
+        return available((isInside ? call.inside() : call.elsewhere()).whenComplete((answer, _) -> begun.end(answer)));
+    }
+
+    private EntityCalls.Call begin(EntityRequest request) {
+        return localShard.incarnation().calls().begin(request, node.settings().patience(), node.clock());
     }
 
     @Override
     public List<EntityAnswer> prepare(List<EntityRequest> requests) {
         var answers = new ArrayList<CompletionStage<EntityAnswer>>();
         for (var request : requests) {
-            var call = new EntityCall(node, model, localShard, request);
-            answers.add(localShard.incarnation().contains(request.id()) ? call.inside() : call.ask(request));
+            var call = new EntityCall(node, model, localShard, begin(request).request());
+            answers.add(localShard.incarnation().contains(request.id()) ? call.inside() : call.ask(call.request()));
         }
         return answers.stream().map(this::available).toList();
     }
@@ -367,15 +382,6 @@ final class PekkoRunHost implements RunHost {
             finish(NOTHING, new End.Unreachable(detail));
         }
         return answer;
-    }
-
-    private CompletionStage<EntityAnswer> answerTo(EntityRequest request) {
-        var call = new EntityCall(node, model, localShard, request);
-        if (localShard.incarnation().contains(request.id())) {
-            return call.inside();
-        }
-        awaitDurable();
-        return call.elsewhere();
     }
 
     @Override

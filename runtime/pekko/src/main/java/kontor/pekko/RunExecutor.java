@@ -14,6 +14,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.EntityCalls;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
 import org.apache.pekko.actor.Cancellable;
@@ -63,6 +64,9 @@ final class RunExecutor {
         /** The body of the step of own code that it waits for. */
         volatile @Nullable BodyThread body;
 
+        /** Its last request to an entity. */
+        volatile EntityCalls.@Nullable Call entityCall;
+
         volatile @Nullable PekkoRunHost host;
         volatile @Nullable Cancellable timeout;
         private @Nullable CompletableFuture<Void> recording;
@@ -70,6 +74,14 @@ final class RunExecutor {
         Execution(String run, long token) {
             this.run = run;
             this.token = token;
+        }
+
+        void end() {
+            over = true;
+            var call = entityCall;
+            if (call != null) {
+                call.giveUp();
+            }
         }
 
         void interruptBody() {
@@ -210,7 +222,7 @@ final class RunExecutor {
     void forget(String run, long token) {
         var execution = executions.get(run);
         if (execution != null && execution.token == token && executions.remove(run, execution)) {
-            execution.over = true;
+            execution.end();
             execution.interruptBody();
             var timeout = execution.timeout;
             if (timeout != null) {

@@ -108,7 +108,12 @@ final class ShardActor {
         if (node.isPaused()) {
             machine.pause();
         }
-        this.incarnation = new Incarnation(shard, settings.shards(), node.store(), this::enqueue);
+        this.incarnation = new Incarnation(
+                shard,
+                settings.shards(),
+                node.store(),
+                this::enqueue,
+                ThreadLocalRandom.current().nextLong());
         incarnation.reserved().recover(snapshot);
         this.entities = new LocalEntities(entities);
         var localShard = new LocalShard(incarnation, shard, epoch, self, this.entities, fence);

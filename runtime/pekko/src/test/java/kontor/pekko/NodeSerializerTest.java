@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import kontor.kernel.Limits;
@@ -140,6 +141,10 @@ class NodeSerializerTest {
         if (raw == EntityCommand.Prepare.class) {
             return List.of(new EntityCommand.Prepare(
                     new EntityCommand.Sequence(List.of(new EntityCommand.Delete())), "run.1", 3, true));
+        }
+        if (raw == BooleanSupplier.class) {
+            // It stays on the caller's node.
+            return none();
         }
         if (raw == TransactionLink.class) {
             return List.of(

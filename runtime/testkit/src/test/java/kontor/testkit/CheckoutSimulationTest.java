@@ -53,7 +53,7 @@ class CheckoutSimulationTest {
     @Test
     @Simulator
     void nobodyPaysTwiceAndAllMoneyIsBookedAndReportedOnce() {
-        Seeds.first(40, 405108398, 1125907949).forEach(seed -> new Race(seed, true).play());
+        Seeds.first(40, 405108398, 1125907949, 1986909081).forEach(seed -> new Race(seed, true).play());
     }
 
     @Test

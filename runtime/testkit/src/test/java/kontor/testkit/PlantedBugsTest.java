@@ -90,7 +90,10 @@ class PlantedBugsTest {
     @EnumSource(Bug.class)
     void isFoundWithinTheSeedsOfABuild(Bug bug) throws Exception {
         new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
-            var scenario = bug.name().startsWith("SAGA_") ? "simulateSagas" : "simulate";
+            var scenario = switch (bug) {
+                case FORGOTTEN_STEP_KEY, STEP_OF_A_LOST_RUN -> "simulateOlderCallers";
+                default -> bug.name().startsWith("SAGA_") ? "simulateSagas" : "simulate";
+            };
             var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod(scenario, long.class);
             simulate.setAccessible(true);
             assertThatThrownBy(() -> {

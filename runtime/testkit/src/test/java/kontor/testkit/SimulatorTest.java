@@ -55,10 +55,22 @@ class SimulatorTest {
     }
 
     @Test
+    @Simulator
+    void theStepsOfAnOlderNodeTakeEffectOnce() {
+        Seeds.first(SEEDS / 20).stream().parallel().forEach(SimulatorTest::simulateOlderCallers);
+    }
+
+    @Test
     void aSeedReplaysExactly() {
         for (long seed = 0; seed < 5; seed++) {
             assertThat(simulate(seed)).isEqualTo(simulate(seed)).isNotEqualTo(simulate(seed + 1));
         }
+    }
+
+    static void simulateOlderCallers(long seed) {
+        var simulation = new Simulation(MODEL, seed);
+        simulation.dice.omitSenders();
+        simulate(seed, simulation);
     }
 
     static void simulateSagas(long seed) {

@@ -59,6 +59,7 @@ public final class DirectCreate {
                 request.cause(),
                 request.depth(),
                 request.since(),
-                false);
+                false,
+                request.sender());
     }
 }

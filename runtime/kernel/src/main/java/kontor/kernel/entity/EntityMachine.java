@@ -22,6 +22,7 @@ import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.shard.Incarnation;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class EntityMachine {
     private final EntityWrites writes;
     private final Host host;
     private final EarlierTries attempts;
+    private final Leases leases;
     private final StepQueue steps = new StepQueue();
 
     private final Deque<Holds> questions = new ArrayDeque<>(0);
@@ -93,6 +95,12 @@ public final class EntityMachine {
          * wants the value.
          */
         void giveUp(Store.Claim claim);
+
+        /** Returns the leases of the entity's shard; asked once. */
+        @ApiStatus.Internal
+        default Leases leases() {
+            return new Leases(0);
+        }
 
         /** Returns the reservation that the entity has in its shard, or null. */
         default @Nullable Reservation reservation() {
@@ -149,6 +157,7 @@ public final class EntityMachine {
         this.writes = writes;
         this.host = host;
         this.attempts = attempts;
+        this.leases = host.leases();
         this.reservation = host.reservation();
         this.isInherited = reservation != null;
     }
@@ -206,8 +215,14 @@ public final class EntityMachine {
         if (phase instanceof Phase.Ready && reservation != null && commit != null) {
             apply(reservation, commit, now);
         }
-        while (phase instanceof Phase.Ready && reservation == null && !steps.isEmpty()) {
-            begin(steps.element().request(), now);
+        while (phase instanceof Phase.Ready && !steps.isEmpty()) {
+            if (refuseIfStale(steps.element(), now)) {
+                steps.remove();
+            } else if (reservation == null) {
+                begin(steps.element().request(), now);
+            } else {
+                break;
+            }
         }
         if (stopping && phase instanceof Phase.Ready) {
             // Steps cannot wait here for a transaction, because its end is reported only to the next actor.
@@ -237,6 +252,7 @@ public final class EntityMachine {
     private void reply(Object caller, Object answer) {
         if (caller instanceof Incarnation.Insider
                 || answer instanceof EntityAnswer.Unavailable
+                || answer instanceof EntityAnswer.Stale
                 || answer instanceof EntityAnswer.Contended) {
             host.answer(replyTo(caller), answer);
         } else {
@@ -253,11 +269,22 @@ public final class EntityMachine {
     // --- steps
 
     private void add(Step step, Instant now) {
+        leases.arrived(step.request().sender());
         if (reservation != null && StepQueue.isImpatient(step)) {
             reply(step.caller(), new EntityAnswer.Contended(reservation.transaction()));
-        } else {
+        } else if (!refuseIfStale(step, now)) {
             steps.add(step, now);
         }
+    }
+
+    // A step that has begun is finished, since no other can overtake it. A late reservation is never committed.
+    private boolean refuseIfStale(Step step, Instant now) {
+        var request = step.request();
+        var lease = request.command() instanceof EntityCommand.Prepare ? null : leases.refusal(request.sender(), now);
+        if (lease != null) {
+            reply(step.caller(), new EntityAnswer.Stale(lease));
+        }
+        return lease != null;
     }
 
     private void begin(EntityRequest request, Instant now) {

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.CommandTranslation;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Sender;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
@@ -293,6 +294,7 @@ public interface RunHost {
      *
      * @param blind whether it creates a fact, or an entity under an id that this run has generated itself. The id is
      *     almost always free then, so the entity can be written without being loaded
+     * @param sender null until the host sends the request, and if it comes from an older node
      */
     record EntityRequest(
             NounModel noun,
@@ -303,17 +305,38 @@ public interface RunHost {
             Cause cause,
             int depth,
             Instant since,
-            boolean blind) {
+            boolean blind,
+            @ApiStatus.Internal @Nullable Sender sender) {
+        /** Creates a request that has not been sent yet. */
+        public EntityRequest(
+                NounModel noun,
+                String id,
+                EntityCommand command,
+                StepKey key,
+                boolean first,
+                Cause cause,
+                int depth,
+                Instant since,
+                boolean blind) {
+            this(noun, id, command, key, first, cause, depth, since, blind, null);
+        }
+
+        /** Returns the same step from another sender. */
+        @ApiStatus.Internal
+        public EntityRequest from(@Nullable Sender other) {
+            return new EntityRequest(noun, id, command, key, first, cause, depth, since, blind, other);
+        }
+
         /** Returns the same step with another command. */
         @ApiStatus.Internal
         public EntityRequest with(EntityCommand other) {
-            return new EntityRequest(noun, id, other, key, first, cause, depth, since, blind);
+            return new EntityRequest(noun, id, other, key, first, cause, depth, since, blind, sender);
         }
 
         /** Returns the same step, translated to another release's version of the noun. */
         public EntityRequest to(NounModel other) {
             return new EntityRequest(
-                    other, id, CommandTranslation.to(other, command), key, first, cause, depth, since, blind);
+                    other, id, CommandTranslation.to(other, command), key, first, cause, depth, since, blind, sender);
         }
     }
 
@@ -336,6 +359,10 @@ public interface RunHost {
         /** Another transaction has reserved the entity, or a unique value that it wants. Nothing has happened, and the step may ask again. */
         @ApiStatus.Internal
         record Contended(String transaction) implements EntityAnswer {}
+
+        /** The caller may have given up, so nothing has happened. If it has not, it asks again with this lease. */
+        @ApiStatus.Internal
+        record Stale(Sender.Lease lease) implements EntityAnswer {}
 
         /** The entity could not finish the step, which may have taken effect. The host ends the attempt, and the run is retried. */
         record Unavailable(String detail) implements EntityAnswer {}

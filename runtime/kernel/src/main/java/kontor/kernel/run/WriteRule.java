@@ -59,7 +59,7 @@ public final class WriteRule {
                 yield state == null ? done : done.<ObjectNode>set("state", state);
             }
             case EntityAnswer.Refused refused -> problem(refused);
-            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Prepared _ ->
+            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Stale _, EntityAnswer.Prepared _ ->
                 throw new IllegalStateException("a write ends only when it is done or refused");
         };
     }

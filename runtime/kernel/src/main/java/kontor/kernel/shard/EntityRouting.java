@@ -108,6 +108,14 @@ public record EntityRouting(Host host, EntityRequest request) {
         if (reservation == null) {
             return CompletableFuture.completedStage(Optional.empty());
         }
+        // Only now, because any later request cancels the reservation.
+        var leases = owner.incarnation().leases();
+        leases.arrived(request.sender());
+        var lease = leases.refusal(request.sender(), host.now());
+        if (lease != null) {
+            reservation.release();
+            return CompletableFuture.completedStage(Optional.of(new EntityAnswer.Stale(lease)));
+        }
         var created = new CompletableFuture<Optional<EntityAnswer>>();
         Runnable giveUp = () -> {
             reservation.release();

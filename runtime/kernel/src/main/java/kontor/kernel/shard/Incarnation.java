@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Leases;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
@@ -24,6 +25,8 @@ public final class Incarnation {
 
     private final NewEntities newEntities;
     private final ReservedEntities reserved;
+    private final EntityCalls calls;
+    private final Leases leases;
 
     /** A run that calls an entity of its own shard. */
     public record Insider(Incarnation incarnation, Object replyTo) {}
@@ -33,6 +36,14 @@ public final class Incarnation {
 
     /** Creates an incarnation. {@code mailbox} must deliver commands to the shard in the order in which it receives them. */
     public Incarnation(int shard, int shards, Store store, Consumer<ShardCommand> mailbox) {
+        this(shard, shards, store, mailbox, 0);
+    }
+
+    /** The same in a cluster, where a random {@code nonce} tells it from the shard's other incarnations. */
+    @ApiStatus.Internal
+    public Incarnation(int shard, int shards, Store store, Consumer<ShardCommand> mailbox, long nonce) {
+        this.calls = new EntityCalls(shard, shards, nonce);
+        this.leases = new Leases(nonce);
         this.shard = shard;
         this.shards = shards;
         this.store = store;
@@ -51,6 +62,18 @@ public final class Incarnation {
     /** Whether an entity may take a step of this caller. The run of an earlier incarnation may never have become durable. */
     public boolean admits(Object caller) {
         return !(caller instanceof Insider insider) || insider.incarnation() == this;
+    }
+
+    /** The requests of this shard's runs to entities. */
+    @ApiStatus.Internal
+    public EntityCalls calls() {
+        return calls;
+    }
+
+    /** Decides which requests this shard's entities take. */
+    @ApiStatus.Internal
+    public Leases leases() {
+        return leases;
     }
 
     /** Decides between runs and actors who writes an entity's first event. */

@@ -21,6 +21,7 @@ public final class Dice implements Chance {
     private final int window;
     private final boolean clocksJump;
     private boolean faulty = true;
+    private boolean omitsSenders;
 
     public Dice(long seed) {
         this.random = new SplittableRandom(seed);
@@ -41,6 +42,16 @@ public final class Dice implements Chance {
     /** From now on nothing fails any more. */
     public void calm() {
         faulty = false;
+    }
+
+    /** From now on entities cannot tell whether a caller has given up. */
+    public void omitSenders() {
+        omitsSenders = true;
+    }
+
+    @Override
+    public boolean omitsSenders() {
+        return omitsSenders;
     }
 
     public boolean calmly() {

@@ -37,12 +37,14 @@ public interface Chance {
         return Passage.ARRIVES;
     }
 
-    /**
-     * How long the store takes to report a write, or a step to reach its entity; null for immediately, with no other task in
-     * between.
-     */
+    /** How long the store takes to report a write; null for immediately, with no other task in between. */
     default @Nullable Duration delay() {
         return null;
+    }
+
+    /** The same for a request on its way to an entity. */
+    default @Nullable Duration transit() {
+        return delay();
     }
 
     /** How long the search for the earlier messages of a wait takes. */
@@ -67,6 +69,11 @@ public interface Chance {
 
     /** Whether another shard is on another node, so that a step reaches it only as a message. */
     default boolean isRemote() {
+        return false;
+    }
+
+    /** Whether requests reach entities without their sender, as those of an older node do. */
+    default boolean omitsSenders() {
         return false;
     }
 

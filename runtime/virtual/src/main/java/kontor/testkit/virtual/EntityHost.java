@@ -9,6 +9,7 @@ import java.util.function.Function;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityMachine;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Leases;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.flow.TransactionRow;
@@ -130,6 +131,11 @@ final class EntityHost implements EntityMachine.Host {
     @Override
     public void publish(Stored stored) {
         shard.publish(stored);
+    }
+
+    @Override
+    public Leases leases() {
+        return incarnation.leases();
     }
 
     @Override

@@ -18,6 +18,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.TransactionMove;
+import kontor.kernel.shard.EntityCalls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,8 @@ final class RunThread {
     AttemptTimeout expired;
     /** The step whose reply it waits for, -1 when it waits for none. */
     int awaited = -1;
+    /** Its last request to an entity. */
+    EntityCalls.@Nullable Call entityCall;
     /** Incremented with each request, so that a late answer can be recognised. */
     long asked;
 

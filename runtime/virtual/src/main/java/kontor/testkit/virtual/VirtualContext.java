@@ -1,5 +1,6 @@
 package kontor.testkit.virtual;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.Chance.Fate;
+import org.jspecify.annotations.Nullable;
 
 /** The state that the parts of a virtual node share: time, the task queue, the store, and chance. */
 final class VirtualContext {
@@ -82,7 +84,10 @@ final class VirtualContext {
 
     /** Runs an action now, or after the delay that chance chooses. */
     void delayed(Runnable action) {
-        var delay = chance.delay();
+        delayed(chance.delay(), action);
+    }
+
+    void delayed(@Nullable Duration delay, Runnable action) {
         if (delay == null) {
             action.run();
         } else if (delay.isZero()) {

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import kontor.kernel.entity.EntityInput;
 import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.entity.Sender;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunHost.EntityAnswer;
@@ -81,8 +82,18 @@ record VirtualEntityCall(VirtualContext context, VirtualShard shard, EntityReque
     @Override
     public CompletionStage<EntityAnswer> ask(EntityRequest step) {
         var answered = new CompletableFuture<EntityAnswer>();
-        shard.tell(step.noun(), step.id(), new EntityInput.Step(step, caller(answered)));
+        shard.tell(
+                step.noun(),
+                step.id(),
+                new EntityInput.Step(context.isInCluster ? serialized(step) : step, caller(answered)));
         return answered;
+    }
+
+    private static EntityRequest serialized(EntityRequest step) {
+        var sender = step.sender();
+        return sender == null
+                ? step
+                : step.from(new Sender(sender.shard(), sender.generation(), sender.lease(), sender.patience(), null));
     }
 
     @Override

@@ -20,6 +20,7 @@ import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.Ticket;
+import kontor.kernel.shard.EntityCalls;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.RunThread.Request;
@@ -121,11 +122,23 @@ final class VirtualRuns {
     }
 
     boolean abandon(String run, long token) {
-        return thread(run, token) != null && threads.remove(run) != null;
+        var thread = thread(run, token);
+        if (thread != null) {
+            giveUpCall(thread);
+            threads.remove(run);
+        }
+        return thread != null;
     }
 
     void abandonAll() {
+        threads.values().forEach(VirtualRuns::giveUpCall);
         threads.clear();
+    }
+
+    private static void giveUpCall(RunThread thread) {
+        if (thread.entityCall != null) {
+            thread.entityCall.giveUp();
+        }
     }
 
     // --- driving
@@ -231,16 +244,28 @@ final class VirtualRuns {
         long asked = thread.asked;
         long token = thread.token;
         Consumer<Object> then = shard.alive(answer -> answered(run, token, asked, answer));
-        var call = new VirtualEntityCall(context, node.shardOf(request.id()), request);
-        if (shard.incarnation().contains(request.id())) {
-            pass(call.inside(), then);
+        boolean isInside = shard.incarnation().contains(request.id());
+        Runnable send = () -> {
+            var begun = begin(request);
+            thread.entityCall = begun;
+            var call = hostOf(begun.request());
+            pass((isInside ? call.inside() : call.elsewhere()).whenComplete((answer, _) -> begun.end(answer)), then);
             startTimeout(thread);
+        };
+        if (isInside) {
+            send.run();
         } else {
-            whenDurable(thread, () -> {
-                pass(call.elsewhere(), then);
-                startTimeout(thread);
-            });
+            whenDurable(thread, send);
         }
+    }
+
+    private EntityCalls.Call begin(EntityRequest request) {
+        return shard.incarnation().calls().begin(request, RunHost.PATIENCE, shard::lastMoment);
+    }
+
+    private VirtualEntityCall hostOf(EntityRequest request) {
+        return new VirtualEntityCall(
+                context, node.shardOf(request.id()), context.chance.omitsSenders() ? request.from(null) : request);
     }
 
     private void prepare(RunThread thread, List<EntityRequest> requests) {
@@ -249,8 +274,8 @@ final class VirtualRuns {
         long token = thread.token;
         var answers = new ArrayList<CompletableFuture<EntityAnswer>>();
         for (var request : requests) {
-            var call = new VirtualEntityCall(context, node.shardOf(request.id()), request);
-            answers.add((shard.incarnation().contains(request.id()) ? call.inside() : call.ask(request))
+            var call = hostOf(begin(request).request());
+            answers.add((shard.incarnation().contains(request.id()) ? call.inside() : call.ask(call.request()))
                     .toCompletableFuture());
         }
         pass(

@@ -79,10 +79,15 @@ final class VirtualShard implements ShardDriver.Host {
     }
 
     private Incarnation newIncarnation() {
-        return new Incarnation(number, settings.shards(), context.store, alive(command -> {
-            driver().handle(command, lastMoment());
-            proceed();
-        }));
+        return new Incarnation(
+                number,
+                settings.shards(),
+                context.store,
+                alive(command -> {
+                    driver().handle(command, lastMoment());
+                    proceed();
+                }),
+                (long) life << Integer.SIZE);
     }
 
     Incarnation incarnation() {
@@ -141,7 +146,7 @@ final class VirtualShard implements ShardDriver.Host {
     }
 
     void tell(NounModel noun, String id, EntityInput input) {
-        context.delayed(() -> task(() -> deliver(noun, id, input)));
+        context.delayed(context.chance.transit(), () -> task(() -> deliver(noun, id, input)));
     }
 
     /** Tells an entity the step of a run of this shard. */

@@ -5,7 +5,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.spi.Backoff;
 
-/** Spaces out the tries of a step that wants a unique value or an entity while other transactions have reserved it. */
+/** Spaces out the tries of a step that wants a unique value or an entity while other transactions have reserved it, or whose requests are stale. */
 final class Contention {
     private static final Backoff PAUSES = Backoff.ofMillis(2, 250);
 
@@ -17,8 +17,9 @@ final class Contention {
     static void pause(RunHost host, Steps steps, int tries) {
         if (tries >= MAX_TRIES) {
             steps.journal()
-                    .finish(new RunHost.End.Unreachable(
-                            "an entity or a unique value stays reserved for other transactions"));
+                    .finish(
+                            new RunHost.End.Unreachable(
+                                    "an entity or a unique value stays reserved for other transactions, or requests keep reaching the entity too late"));
         }
         // Two runs that made way for each other must not return together.
         var least = PAUSES.pause(tries);

@@ -201,8 +201,11 @@ public final class EntitySteps {
         var blind = bare instanceof EntityCommand.Create && (noun.fact() || steps.hasGenerated(id));
         var request = request(noun, id, command, new StepKey(ticket.run().id(), step, hash), blind);
         var answer = host.entity(request);
-        for (int tries = 1; answer instanceof EntityAnswer.Contended; tries++) {
-            Contention.pause(host, steps, tries);
+        for (int tries = 1; answer instanceof EntityAnswer.Contended || answer instanceof EntityAnswer.Stale; tries++) {
+            // The first request to a shard of another node only fetches a lease.
+            if (tries > 1 || answer instanceof EntityAnswer.Contended) {
+                Contention.pause(host, steps, tries);
+            }
             answer = host.entity(request);
         }
         return answer;
@@ -236,7 +239,7 @@ public final class EntitySteps {
         return switch (answer) {
             case EntityAnswer.Done(var state, var _) -> new Done(state == null ? NullNode.getInstance() : state);
             case EntityAnswer.Refused(var code, var detail, var _) -> new Refused(code, detail);
-            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Prepared _ ->
+            case EntityAnswer.Unavailable _, EntityAnswer.Contended _, EntityAnswer.Stale _, EntityAnswer.Prepared _ ->
                 throw new IllegalStateException("a write ends only when it is done or refused: " + answer);
         };
     }

@@ -1,0 +1,90 @@
+package kontor.kernel.shard;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import kontor.kernel.entity.Leases;
+import kontor.kernel.entity.Sender;
+import kontor.kernel.message.Ids;
+import kontor.kernel.run.RunHost.EntityAnswer;
+import kontor.kernel.run.RunHost.EntityRequest;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each request of an incarnation's runs its {@link Sender}, which {@link Leases} checks at the entity. Safe for all threads. */
+@ApiStatus.Internal
+public final class EntityCalls {
+    private final int shard;
+    private final int shards;
+    private final Route unused;
+    private final Map<Integer, Route> routes = new ConcurrentHashMap<>();
+
+    /** The way to one shard, whose clock was at least {@code lead} ahead of this one's when it granted the lease. */
+    private record Route(long generation, @Nullable Long lease, Duration lead) {
+        Route(long generation) {
+            this(generation, null, Duration.ZERO);
+        }
+    }
+
+    EntityCalls(int shard, int shards, long nonce) {
+        this.shard = shard;
+        this.shards = shards;
+        this.unused = new Route(nonce);
+    }
+
+    /** Begins a call whose caller waits for at most {@code patience}. */
+    public Call begin(EntityRequest request, Duration patience, InstantSource clock) {
+        return new Call(request, patience, clock);
+    }
+
+    /** One request to an entity. It must be ended or given up before the run's shard hears that the attempt is over. */
+    public final class Call {
+        private final int target;
+        private final long generation;
+        private final InstantSource clock;
+        private final EntityRequest request;
+        private volatile boolean waits = true;
+
+        private Call(EntityRequest bare, Duration patience, InstantSource clock) {
+            this.target = Ids.shard(bare.id(), shards);
+            this.clock = clock;
+            var route = routes.getOrDefault(target, unused);
+            this.generation = route.generation();
+            var number = route.lease();
+            var lease = number == null
+                    ? null
+                    : new Sender.Lease(generation, number, clock.instant().plus(route.lead()));
+            this.request = bare.from(new Sender(shard, generation, lease, patience, () -> waits));
+        }
+
+        /** Returns the request to send. */
+        public EntityRequest request() {
+            return request;
+        }
+
+        /** Ends the call with its answer; null if it has failed. */
+        public void end(@Nullable EntityAnswer answer) {
+            if (answer == null || answer instanceof EntityAnswer.Unavailable) {
+                giveUp();
+            } else if (answer instanceof EntityAnswer.Stale(var lease)) {
+                var lead = Duration.between(clock.instant(), lease.sentAt());
+                replace(lease.generation(), new Route(lease.generation(), lease.number(), lead));
+            }
+            waits = false;
+        }
+
+        /** Revokes the request, unless it has been answered. */
+        public void giveUp() {
+            if (waits) {
+                replace(generation, new Route(generation + 1));
+                waits = false;
+            }
+        }
+
+        private void replace(long expected, Route next) {
+            routes.compute(
+                    target, (_, route) -> (route == null ? unused : route).generation() == expected ? next : route);
+        }
+    }
+}
