@@ -28,6 +28,7 @@ final class FaultyStore {
     private volatile Predicate<Write> held = _ -> false;
     private volatile CompletableFuture<Void> healed = new CompletableFuture<>();
     private volatile Set<String> failing = Set.of();
+    private volatile Set<String> stalled = Set.of();
     private volatile boolean hidesMessages;
     private volatile Duration dawdling = Duration.ZERO;
     private volatile Set<String> slow = Set.of();
@@ -76,7 +77,14 @@ final class FaultyStore {
         held = writes;
     }
 
+    /** Reports the results of these reads only when it is healed. */
+    void stall(String... reads) {
+        healed = new CompletableFuture<>();
+        stalled = Set.of(reads);
+    }
+
     void heal() {
+        stalled = Set.of();
         hidesMessages = false;
         held = _ -> false;
         healed.complete(null);
@@ -108,7 +116,8 @@ final class FaultyStore {
         }
         try {
             var answer = method.invoke(real, arguments);
-            if (method.getName().equals("write") && held.test((Write) arguments[0])) {
+            if (stalled.contains(method.getName())
+                    || (method.getName().equals("write") && held.test((Write) arguments[0]))) {
                 return healed.thenCompose(_ -> (CompletionStage<?>) answer);
             }
             return slow.contains(method.getName()) ? late((CompletionStage<?>) answer) : answer;

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kontor.kernel.message.Message;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
@@ -65,6 +66,32 @@ class TroubleTest {
 
             node.awaitRunsEnded();
             assertThat(node.jar("jar").version()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void theQueuedWritesOfARunThatHasGivenUpAndWasCancelledNeverHappen() {
+        try (var node = FaultyNode.open(folder, HOUR, HOUR, Duration.ofMillis(300))) {
+            // As above, the next attempt needs a look-up, which here keeps the entity busy.
+            var asked = new AtomicInteger();
+            node.store()
+                    .refuse(write -> write instanceof ShardRecord record
+                            && record.events().stream().anyMatch(ShardEvent.Stepped.class::isInstance)
+                            && asked.incrementAndGet() == 1);
+            node.store().stall("applied");
+            node.submitUntilAccepted(List.of(Pantry.message("inspected", "jar", 1)));
+            FaultyNode.await("the look-up", () -> node.store().calls("applied") > 0);
+            node.submitUntilAccepted(List.of(Pantry.message("counted", "jar", 100)));
+            FaultyNode.await("the cancellation", () -> {
+                var retrying = Futures.await(node.store().port().runs(RunState.RETRYING, "Pantry.counted", 1, null));
+                retrying.items().forEach(run -> Futures.await(node.gateway().operate(run.id(), Operation.CANCEL)));
+                return node.runs(RunState.CANCELLED) == 1;
+            });
+            node.store().heal();
+
+            node.submit(List.of(Pantry.message("counted", "jar", 10)));
+            node.awaitRunsEnded();
+            assertThat(node.jar("jar").state().path("count").asLong()).isEqualTo(11);
         }
     }
 

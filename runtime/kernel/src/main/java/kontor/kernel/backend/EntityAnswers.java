@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
@@ -24,13 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class EntityAnswers {
     private EntityAnswers() {}
 
-    // The time of an entity's events never decreases, so the search ends at the first one that is too old.
     static CompletionStage<Optional<EntityEvent>> applied(
             EntityRows rows, String noun, String id, StepKey key, Instant since) {
-        Predicate<EntityEvent> isTooOld = event -> event.time().isBefore(since);
-        Predicate<EntityEvent> isStep =
-                event -> event.key().run().equals(key.run()) && event.key().step() == key.step();
-        return rows.lastEvent(noun, id, isTooOld.or(isStep)).thenApply(last -> last.filter(isTooOld.negate()));
+        return rows.eventOfStep(noun, id, key, since)
+                .thenApply(found -> found.filter(event -> !event.time().isBefore(since)));
     }
 
     // Only counting is left to the backend: a database may add and compare numbers as 64-bit floats.

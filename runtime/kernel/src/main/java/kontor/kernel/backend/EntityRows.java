@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.EntityStore;
 import kontor.kernel.port.PageItems;
@@ -130,6 +131,20 @@ public interface EntityRows extends Histories {
 
     /** Returns a {@linkplain PageItems page} of the events with a version above {@code after}, in order. */
     CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit);
+
+    /**
+     * Returns the event that a step of a run has written, whatever its request was. If there is none since a time, the result is empty or
+     * any older event. The default reads back to that time; a backend with an index of steps need not.
+     */
+    default CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
+        return lastEvent(noun, id, endsSearch(key, since));
+    }
+
+    /** Tests for the event at which {@link #eventOfStep} can stop reading back: the time of an entity's events never decreases. */
+    static Predicate<EntityEvent> endsSearch(StepKey key, Instant since) {
+        return event -> event.time().isBefore(since)
+                || (event.key().run().equals(key.run()) && event.key().step() == key.step());
+    }
 
     /** Returns an entity's newest event that passes a test. The default reads back from its head, a {@link #batchSize} at a time. */
     default CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {

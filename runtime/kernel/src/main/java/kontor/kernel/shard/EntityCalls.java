@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import kontor.kernel.entity.Leases;
 import kontor.kernel.entity.Sender;
 import kontor.kernel.message.Ids;
@@ -35,7 +36,15 @@ public final class EntityCalls {
 
     /** Begins a call whose caller waits for at most {@code patience}. */
     public Call begin(EntityRequest request, Duration patience, InstantSource clock) {
-        return new Call(request, patience, clock);
+        int target = Ids.shard(request.id(), shards);
+        var route = routes.getOrDefault(target, unused);
+        var number = route.lease();
+        var lease = number == null
+                ? null
+                : new Sender.Lease(route.generation(), number, clock.instant().plus(route.lead()));
+        var waits = new AtomicBoolean(true);
+        var sender = new Sender(shard, route.generation(), lease, patience, waits::get);
+        return new Call(request.from(sender), target, route.generation(), clock, waits);
     }
 
     /** One request to an entity. It must be ended or given up before the run's shard hears that the attempt is over. */
@@ -44,18 +53,14 @@ public final class EntityCalls {
         private final long generation;
         private final InstantSource clock;
         private final EntityRequest request;
-        private volatile boolean waits = true;
+        private final AtomicBoolean waits;
 
-        private Call(EntityRequest bare, Duration patience, InstantSource clock) {
-            this.target = Ids.shard(bare.id(), shards);
+        private Call(EntityRequest request, int target, long generation, InstantSource clock, AtomicBoolean waits) {
+            this.request = request;
+            this.target = target;
+            this.generation = generation;
             this.clock = clock;
-            var route = routes.getOrDefault(target, unused);
-            this.generation = route.generation();
-            var number = route.lease();
-            var lease = number == null
-                    ? null
-                    : new Sender.Lease(generation, number, clock.instant().plus(route.lead()));
-            this.request = bare.from(new Sender(shard, generation, lease, patience, () -> waits));
+            this.waits = waits;
         }
 
         /** Returns the request to send. */
@@ -71,14 +76,14 @@ public final class EntityCalls {
                 var lead = Duration.between(clock.instant(), lease.sentAt());
                 replace(lease.generation(), new Route(lease.generation(), lease.number(), lead));
             }
-            waits = false;
+            waits.set(false);
         }
 
         /** Revokes the request, unless it has been answered. */
         public void giveUp() {
-            if (waits) {
+            if (waits.get()) {
                 replace(generation, new Route(generation + 1));
-                waits = false;
+                waits.set(false);
             }
         }
 

@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
@@ -158,8 +158,8 @@ final class CassandraEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
-        return metrics.read(() -> reads.lastEvent(noun, id, test));
+    public CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
+        return metrics.read(() -> reads.eventOfStep(noun, id, key, since));
     }
 
     @Override

@@ -103,6 +103,17 @@ final class Schema {
         Datacenters.warning(session, settings)
                 .ifPresent(warning -> LOG.warn("{}; {}", warning.found(), warning.advice()));
         check(settings, meta, shards);
+        if (settings.createSchema() && !hasIndexOfRuns(session, settings)) {
+            change(session, EntityTables.INDEX_OF_RUNS);
+        }
+    }
+
+    private static boolean hasIndexOfRuns(CqlSession session, CassandraSettings settings) {
+        var query =
+                "SELECT index_name FROM system_schema.indexes WHERE keyspace_name = ? AND table_name = 'k_event' AND index_name = 'k_event_run'";
+        return session.execute(SimpleStatement.newInstance(query, settings.keyspace()))
+                        .one()
+                != null;
     }
 
     private static void check(CassandraSettings settings, Map<String, String> meta, int shards) {

@@ -1,6 +1,7 @@
 package kontor.store.embedded;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,12 +14,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Histories;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
@@ -203,9 +204,9 @@ final class SqliteEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+    public CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
         var table = nouns.get(noun);
-        return readers.readInTransaction(db -> EntityQueries.lastEvent(db, table, id, test));
+        return readers.readInTransaction(db -> EntityQueries.eventOfStep(db, table, id, key, since));
     }
 
     @Override

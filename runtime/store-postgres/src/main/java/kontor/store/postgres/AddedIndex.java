@@ -11,7 +11,8 @@ import java.util.List;
  * @param keys what follows the table's name in {@code CREATE INDEX}
  */
 record AddedIndex(String name, String table, String column, String keys) {
-    static final List<AddedIndex> ALL = List.of();
+    static final List<AddedIndex> ALL =
+            List.of(new AddedIndex("event_step", "event", "run", " (run, step) WHERE version > " + Events.UNINDEXED));
 
     String definition() {
         return name + " ON {schema}." + table + keys;

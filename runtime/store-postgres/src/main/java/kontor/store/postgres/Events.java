@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
@@ -18,7 +17,14 @@ import kontor.store.sql.Sql;
 
 /** Reads the histories of entities. */
 final class Events {
+    /** The versions that the index of steps leaves out, so that most entities do not pay for it. */
+    static final int UNINDEXED = 64;
+
     private static final int CHUNK = 64;
+    private static final String SELECT =
+            "SELECT version, time, kind, change, cause, run, step, request, hash FROM {schema}.event WHERE ";
+    private static final String HAS_INDEX =
+            "EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass('{schema}.event_step') AND indisvalid)";
 
     private Events() {}
 
@@ -48,26 +54,26 @@ final class Events {
         }
     }
 
-    static Optional<EntityEvent> last(Session session, NounTable table, String id, Predicate<EntityEvent> test)
-            throws SQLException {
-        for (long below = Long.MAX_VALUE; ; ) {
-            var some = read(session, table, id, Sql.of("< ", Sql.value(below), " ORDER BY version DESC"), CHUNK);
-            var found = some.stream().filter(test).findFirst();
-            if (found.isPresent() || some.size() < CHUNK) {
-                return found;
-            }
-            below = some.getLast().version();
-        }
+    static Optional<EntityEvent> ofStep(Session session, NounTable table, String id, StepKey key) throws SQLException {
+        var values = List.<Object>of(table.number(), id, key.run(), key.step());
+        // Without statistics, the planner might take the primary key for both parts; the expressions rule that out.
+        var indexed = new Sql(
+                SELECT + "noun + 0 = ? AND id || '' = ? AND run = ? AND step = ? AND version > " + UNINDEXED + " AND "
+                        + HAS_INDEX,
+                values);
+        var others = new Sql(
+                SELECT + "noun = ? AND id = ? AND run = ? AND step = ? AND version <= CASE WHEN " + HAS_INDEX + " THEN "
+                        + UNINDEXED + " ELSE " + Long.MAX_VALUE + " END",
+                values);
+        return session.indexed(Sql.of(indexed, " UNION ALL ", others), Events::event).stream()
+                .findFirst();
     }
 
     private static List<EntityEvent> read(Session session, NounTable table, String id, Sql versions, int limit)
             throws SQLException {
         return session.indexed(
                 Sql.of(
-                        new Sql(
-                                "SELECT version, time, kind, change, cause, run, step, request, hash"
-                                        + " FROM {schema}.event WHERE noun = ? AND id = ? AND version ",
-                                List.of(table.number(), id)),
+                        new Sql(SELECT + "noun = ? AND id = ? AND version ", List.of(table.number(), id)),
                         versions,
                         " LIMIT ",
                         Sql.value(limit)),

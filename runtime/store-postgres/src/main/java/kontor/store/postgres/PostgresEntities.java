@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kontor.kernel.backend.Coalescer;
 import kontor.kernel.backend.EntityRows;
@@ -28,6 +27,7 @@ import kontor.kernel.backend.Rebuild;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.Claim;
@@ -233,9 +233,9 @@ final class PostgresEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+    public CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
         var table = nouns.get(noun);
-        return reads.plain(session -> Events.last(session, table, id, test));
+        return reads.plain(session -> Events.ofStep(session, table, id, key));
     }
 
     @Override

@@ -131,6 +131,18 @@ public interface EntityContract extends StoreUnderTest {
                 .isEmpty();
     }
 
+    @Test
+    default void aStepIsFoundAnywhereInALongHistoryAndOnlyInItsOwn() {
+        var writes = StoreFixtures.versions("x", 70);
+        writes.forEach(this::kept);
+        StoreFixtures.versions("y", 66).forEach(this::kept);
+        assertThat(writes)
+                .allSatisfy(one -> assertThat(applied("x", one.event(), 0)).contains(one.event()));
+        assertThat(applied("y", writes.getLast().event(), 0)).isEmpty();
+        assertThat(got(store().applied("Thing", "x", new StepKey("run-66", 0, ""), at(0))))
+                .isEmpty();
+    }
+
     private java.util.Optional<EntityEvent> applied(String id, EntityEvent event, long since) {
         return got(store().applied("Thing", id, event.key(), at(since)));
     }

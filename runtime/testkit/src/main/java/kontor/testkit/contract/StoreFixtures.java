@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kontor.kernel.entity.Decision;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityCommand;
@@ -104,6 +105,16 @@ public final class StoreFixtures {
                 new Stored(noun.name(), id, Ids.shard(id, SHARDS), 1, event, before, after, List.of(caused));
             case Decision other -> throw new IllegalArgumentException("nothing happens: " + other);
         };
+    }
+
+    /** The writes of a thing with this many versions, each at the second of its number. */
+    public static List<Stored> versions(String id, int count) {
+        return Stream.iterate(created(id, "{'id':'" + id + "'}", 1), last -> {
+                    long next = last.after().version() + 1;
+                    return updated(id, last.after(), "{'views':" + next + "}", next);
+                })
+                .limit(count)
+                .toList();
     }
 
     /** The creation of a thing. */

@@ -1,6 +1,7 @@
 package kontor.store.cassandra.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,8 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import kontor.kernel.backend.EntityRows;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
 import kontor.kernel.where.Filter;
@@ -25,6 +28,7 @@ public final class EntityReads {
     static final long MAX_ROWS_READ = 500_000;
 
     private static final int EVENTS_PAGE = 64;
+    private static final int MAX_EVENTS_OF_RUN = 1_000;
 
     private final Cql cql;
     private final NounTables nouns;
@@ -76,14 +80,36 @@ public final class EntityReads {
                 });
     }
 
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+    /** Looks for a step among the newest events first, because a query of the index asks every node. */
+    public CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
         var table = nouns.get(noun);
-        return NounQuery.readRow(cql, table.some(List.of()), id)
-                .thenCompose(row -> lastEvent(
-                        table.storedName(),
-                        id,
-                        test,
-                        row.map(found -> found.getLong(1)).orElse(0L)));
+        var stored = table.storedName();
+        var test = EntityRows.endsSearch(key, since);
+        return NounQuery.readRow(cql, table.some(List.of()), id).thenCompose(row -> {
+            long last = row.map(found -> found.getLong(1)).orElse(0L);
+            long older = last - EVENTS_PAGE;
+            return lastEvent(stored, id, test.or(event -> older > 0 && event.version() == older + 1), last)
+                    .thenCompose(found -> found.isEmpty() || test.test(found.get())
+                            ? CompletableFuture.completedStage(found)
+                            : versionOf(stored, id, key, older).thenCompose(from -> lastEvent(stored, id, test, from)));
+        });
+    }
+
+    /** Returns the version that a step wrote, or 0. It is {@code unknown} if the index is missing or incomplete, or the run has too many events. */
+    private CompletionStage<Long> versionOf(String noun, String id, StepKey key, long unknown) {
+        return cql.composed(
+                        "SELECT noun, id, step, version FROM k_event WHERE run = ? LIMIT ?",
+                        MAX_EVENTS_OF_RUN,
+                        List.of(key.run(), MAX_EVENTS_OF_RUN))
+                .thenCompose(page -> Cql.collect(page, new ArrayList<>()))
+                .thenApply(rows -> rows.stream()
+                        .filter(row -> noun.equals(row.getString(0))
+                                && id.equals(row.getString(1))
+                                && row.getInt(2) == key.step())
+                        .map(row -> row.getLong(3))
+                        .findFirst()
+                        .orElse(rows.size() < MAX_EVENTS_OF_RUN ? 0 : unknown))
+                .exceptionally(_ -> unknown);
     }
 
     // Reads newest first, in small pages, because the event is usually a recent one.

@@ -1,6 +1,7 @@
 package kontor.store.embedded.query;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kontor.kernel.backend.EntityRows;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
@@ -27,6 +30,8 @@ import kontor.store.sql.WhereSql;
 /** Reads the current state of entities, their histories, and lists of their rows. */
 public final class EntityQueries {
     private static final String EVENT = "SELECT " + RowMappers.EVENT + " FROM k_event WHERE event = ?";
+    private static final String OF_STEP = "SELECT " + RowMappers.EVENT + " FROM k_event INDEXED BY k_event_step"
+            + " WHERE run = ? AND step = ? AND noun = ? AND entity = ? AND version > " + SqliteSchema.MARK_INTERVAL;
 
     private EntityQueries() {}
 
@@ -50,11 +55,32 @@ public final class EntityQueries {
     /** Follows the links back from an entity's last event, until one passes the test or is missing. */
     public static Optional<EntityEvent> lastEvent(
             SqlConnection db, SqliteNounTable table, String id, Predicate<EntityEvent> test) throws SQLException {
-        var link = link(db, EntityTable.readHead(db, table, id).map(Head::event).orElse(0L));
+        return lastEvent(
+                db, EntityTable.readHead(db, table, id).map(Head::event).orElse(0L), test);
+    }
+
+    private static Optional<EntityEvent> lastEvent(SqlConnection db, long from, Predicate<EntityEvent> test)
+            throws SQLException {
+        var link = link(db, from);
         while (link.isPresent() && !test.test(link.get().event())) {
             link = link(db, link.get().previous());
         }
         return link.map(Link::event);
+    }
+
+    /** Looks for a step in the index, and then among the first versions, which the index leaves out. */
+    public static Optional<EntityEvent> eventOfStep(
+            SqlConnection db, SqliteNounTable table, String id, StepKey key, Instant since) throws SQLException {
+        var head = EntityTable.readHead(db, table, id).orElse(null);
+        if (head == null) {
+            return Optional.empty();
+        }
+        var test = EntityRows.endsSearch(key, since);
+        if (head.version() <= SqliteSchema.MARK_INTERVAL) {
+            return lastEvent(db, head.event(), test);
+        }
+        var indexed = db.first(OF_STEP, RowMappers::event, key.run(), key.step(), table.number(), head.row());
+        return indexed.isPresent() ? indexed : lastEvent(db, start(db, table, head, SqliteSchema.MARK_INTERVAL), test);
     }
 
     public static List<EntityEvent> history(SqlConnection db, SqliteNounTable table, String id, long after, int limit)

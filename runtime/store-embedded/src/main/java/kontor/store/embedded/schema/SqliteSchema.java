@@ -129,6 +129,7 @@ public final class SqliteSchema {
             since6(db);
             since7(db);
             since8(db);
+            indexSteps(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -160,6 +161,7 @@ public final class SqliteSchema {
             since6(db);
             since7(db);
             since8(db);
+            indexSteps(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -210,6 +212,11 @@ public final class SqliteSchema {
     private static void since8(SqlConnection db) throws SQLException {
         addColumn(db, "k_run", "steps", "BLOB");
         addColumn(db, "k_message", "event", "INTEGER");
+    }
+
+    /** Format 9 finds the event of a step in a long history. Most entities have a short one, and pay nothing. */
+    private static void indexSteps(SqlConnection db) throws SQLException {
+        db.exec("CREATE INDEX IF NOT EXISTS k_event_step ON k_event(run, step) WHERE version > " + MARK_INTERVAL);
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.

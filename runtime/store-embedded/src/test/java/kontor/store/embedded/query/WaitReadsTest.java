@@ -16,7 +16,7 @@ final class WaitReadsTest {
     private static final String NUMBERS =
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?) ";
 
-    private static final class Steps extends ProgressHandler {
+    static final class Steps extends ProgressHandler {
         long count;
 
         @Override
