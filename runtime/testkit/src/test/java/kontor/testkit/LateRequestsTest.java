@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs that often change nothing, on a node whose requests are often later than their retries. */
 @Tag("slow")
 class LateRequestsTest {
-    private static final int SEEDS = 24;
+    private static final int SEEDS = 60;
     private static final Model MODEL = RehearsalModel.model(List.of(Switches.class));
 
     static final class Switches implements Business {

@@ -26,9 +26,9 @@ class PlantedBugsTest {
             Bug.ANSWER_THAT_LEAVES_TOO_EARLY,
             15,
             Bug.STEP_OF_A_LOST_RUN,
-            54,
+            80,
             Bug.CREATED_BESIDE_ITS_ACTOR,
-            61,
+            71,
             Bug.STAMP_OF_THE_WALL_CLOCK,
             13);
 

@@ -18,6 +18,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shapes;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.EntityAnswer;
 import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.words.Warehouse;
@@ -52,6 +53,20 @@ class NewEntitiesTest {
     private Stored create() {
         assertThat(reserve().decide(writes, NOW).complete()).isInstanceOf(EntityAnswer.Done.class);
         return ((ShardCommand.Append) log.getFirst()).stored();
+    }
+
+    @Test
+    void anAbandonedRequestCreatesNothingAndLeavesTheIdFree() {
+        var shard = new Incarnation(0, 1, UNUSED, log::add);
+        var call = shard.calls().begin(step(CREATE, true), RunHost.PATIENCE, () -> NOW);
+        call.giveUp();
+        var onlyAClock = (EntityRouting.Host) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {EntityRouting.Host.class}, (_, _, _) -> NOW);
+
+        var answer = new EntityRouting(onlyAClock, call.request()).inside(new EntityRouting.Owner(shard, writes));
+
+        assertThat(answer).isCompletedWithValueMatching(EntityAnswer.Stale.class::isInstance);
+        assertThat(shard.newEntities().reserve(step(CREATE, true))).isNotNull();
     }
 
     @Test
