@@ -215,14 +215,10 @@ public final class EntityMachine {
         if (phase instanceof Phase.Ready && reservation != null && commit != null) {
             apply(reservation, commit, now);
         }
-        while (phase instanceof Phase.Ready && !steps.isEmpty()) {
-            if (refuseIfStale(steps.element(), now)) {
-                steps.remove();
-            } else if (reservation == null) {
-                begin(steps.element().request(), now);
-            } else {
-                break;
-            }
+        dropStale(now);
+        while (phase instanceof Phase.Ready && reservation == null && !steps.isEmpty()) {
+            begin(steps.element().request(), now);
+            dropStale(now);
         }
         if (stopping && phase instanceof Phase.Ready) {
             // Steps cannot wait here for a transaction, because its end is reported only to the next actor.
@@ -277,7 +273,14 @@ public final class EntityMachine {
         }
     }
 
-    // A step that has begun is finished, since no other can overtake it. A late reservation is never committed.
+    // A step that has begun is finished, since no other can overtake it.
+    private void dropStale(Instant now) {
+        while (phase instanceof Phase.Ready && !steps.isEmpty() && refuseIfStale(steps.element(), now)) {
+            steps.remove();
+        }
+    }
+
+    // A late reservation is never committed.
     private boolean refuseIfStale(Step step, Instant now) {
         var request = step.request();
         var lease = request.command() instanceof EntityCommand.Prepare ? null : leases.refusal(request.sender(), now);
