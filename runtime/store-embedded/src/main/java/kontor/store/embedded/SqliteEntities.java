@@ -1,5 +1,6 @@
 package kontor.store.embedded;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,12 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import kontor.kernel.backend.EntityRows;
 import kontor.kernel.backend.Histories;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Store.Scored;
@@ -188,9 +189,9 @@ final class SqliteEntities implements EntityRows {
     }
 
     @Override
-    public CompletionStage<Optional<EntityEvent>> lastEvent(String noun, String id, Predicate<EntityEvent> test) {
+    public CompletionStage<Optional<EntityEvent>> eventOfStep(String noun, String id, StepKey key, Instant since) {
         var table = nouns.get(noun);
-        return readers.readInTransaction(db -> EntityQueries.lastEvent(db, table, id, test));
+        return readers.readInTransaction(db -> EntityQueries.eventOfStep(db, table, id, key, since));
     }
 
     @Override

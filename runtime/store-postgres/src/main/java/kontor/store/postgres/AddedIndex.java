@@ -2,6 +2,7 @@ package kontor.store.postgres;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An index of one of the store's own {@link Tables} that a store of the same format may lack. A new store has it at once, and
@@ -20,7 +21,11 @@ record AddedIndex(String name, String table, String column, String keys) {
             new AddedIndex("message_holders", "message", "holders", "(type, holders, (position / " + BLOCK + "))"),
             new AddedIndex("run_row", "run", "row_key", "(row_key, (position + 0)) WHERE is_row"));
 
-    static final List<AddedIndex> ALL = SUBJECTS;
+    private static final AddedIndex STEPS =
+            new AddedIndex("event_step", "event", "run", "(run, step) WHERE version > " + Events.UNINDEXED);
+
+    static final List<AddedIndex> ALL =
+            Stream.concat(SUBJECTS.stream(), Stream.of(STEPS)).toList();
 
     String definition() {
         return name + " ON {schema}." + table + keys;

@@ -215,18 +215,20 @@ public final class SqliteSchema {
         addColumn(db, "k_message", "event", "INTEGER");
     }
 
-    /** Format 9 adds the index of subjects. Older messages, also those in an older log, get the defaults until the start has indexed them. */
+    /** Format 9 adds the indexes of subjects and steps. Older messages, also those in an older log, get the defaults until the start has indexed them. */
     private static void since9(SqlConnection db) throws SQLException {
         addColumn(db, "k_message", "about", "INTEGER DEFAULT " + SubjectKeys.UNKNOWN);
         addColumn(db, "k_message", "holders", "TEXT DEFAULT ''");
         var indexes = List.of(
                 "k_message_about ON k_message(about) WHERE about IS NOT NULL",
                 "k_message_holders ON k_message(type, holders)",
-                "k_run_row ON k_run(row, message) WHERE row IS NOT NULL");
+                "k_run_row ON k_run(row, message) WHERE row IS NOT NULL",
+                // Most entities have a short history, and pay nothing.
+                "k_event_step ON k_event(run, step) WHERE version > " + MARK_INTERVAL);
         boolean hasMessages = db.number("SELECT max(position) FROM k_message") > 0;
         for (int i = 0; i < indexes.size(); i++) {
             if (hasMessages) {
-                LOG.info("building index {} of {} for subjects", i + 1, indexes.size());
+                LOG.info("building index {} of {} of format 9", i + 1, indexes.size());
             }
             db.exec("CREATE INDEX IF NOT EXISTS " + indexes.get(i));
         }
