@@ -38,4 +38,12 @@ public record Counter(String id, long usage) {
      */
     @Verb("report")
     public record Report(String id, String url) {}
+
+    /**
+     * Sleeps for two weeks, and then counts.
+     *
+     * @param id the counter
+     */
+    @Verb("hold")
+    public record Hold(String id) {}
 }

@@ -40,7 +40,8 @@ final class Burst {
         }
     }
 
-    private static Kontor start(Lineup lineup, Build build) {
+    /** Starts a node that may call a partner. */
+    static Kontor start(Lineup lineup, Build build) {
         var folder = lineup.folder(build.name());
         var conf = Folders.write(folder.resolve("kontor.conf"), "kontor.fetch.allow = [\"" + Partner.HOST + "\"]");
         return lineup.kontorIn(build, folder, Map.of("KONTOR_CONF", conf.toString()));
@@ -80,8 +81,7 @@ final class Burst {
     }
 
     private static String event(String id, String url) {
-        return "{\"specversion\":\"1.0\",\"source\":\"/bench\",\"type\":\"Counter.report\",\"id\":\"" + id
-                + "\",\"data\":{\"id\":\"" + id + "\",\"url\":\"" + url + "\"}}";
+        return Fill.event("Counter.report", id, "{\"id\":\"" + id + "\",\"url\":\"" + url + "\"}");
     }
 
     private void check(Partner partner, long size) {

@@ -37,6 +37,12 @@ record Fill(Report report, Kontor kontor, long from, long to) {
         return send(what, event, deadline, kontor.http()::postEvents);
     }
 
+    /** An item of a batch of events. */
+    static String event(String type, String id, String data) {
+        return "{\"specversion\":\"1.0\",\"source\":\"/bench\",\"type\":\"" + type + "\",\"id\":\"" + id
+                + "\",\"data\":" + data + "}";
+    }
+
     private long send(String what, LongFunction<String> item, Instant deadline, Consumer<String> post) {
         var next = new AtomicLong(from);
         Runnable sender = () -> {

@@ -130,7 +130,7 @@ public final class Options {
             converter = Count.class,
             description =
                     "The number of rows, or of sleeping or waiting runs. The default is 1m, but 500k for wake,"
-                            + " 100k for import, search and growth, and 10k for gate. For live it is the number of readers, 2k.")
+                            + " 100k for import, search, growth and backlog, and 10k for gate. For live it is the number of readers, 2k.")
     @Nullable
     Long size;
 
@@ -237,7 +237,7 @@ public final class Options {
     @Option(
             names = "--plots",
             paramLabel = "FOLDER",
-            description = "The folder for the charts of growth, soak and rolling; target/bench by default.")
+            description = "The folder for the charts of growth, backlog, soak and rolling; target/bench by default.")
     @Nullable
     Path plots;
 
@@ -266,6 +266,7 @@ public final class Options {
         boolean transfers = workloads.contains(Workload.TRANSFER);
         return Stream.of(
                         invalidValue(),
+                        secondBuildUnused(workloads),
                         unless(
                                 commitLatencies.equals(List.of(0))
                                         || (workloads.stream().allMatch(Workload::isStream)
@@ -319,6 +320,12 @@ public final class Options {
                                 "--url is " + url + "; expected host and port, such as http://127.0.0.1:8080"))
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    private Optional<String> secondBuildUnused(List<Workload> workloads) {
+        return unless(
+                !hasSecondBuild() || !(workloads.contains(Workload.AGED) || workloads.contains(Workload.BACKLOG)),
+                "aged and backlog compare two nodes of one build; choose it with --kontor");
     }
 
     private Optional<String> invalidValue() {

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.harness.system.BenchException;
 import kontor.harness.system.Time;
 
-/** A server on the loopback address that serves five calls at a time, in 20 ms each, and queues the others. */
+/** A server on the loopback address that serves some calls at a time, by default five in 20 ms each, and queues the others. */
 final class Partner implements AutoCloseable {
     static final String HOST = "127.0.0.1";
     static final int CALLS_AT_ONCE = 5;
@@ -26,13 +26,20 @@ final class Partner implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Semaphore places = new Semaphore(CALLS_AT_ONCE, true);
+    private final Semaphore places;
     private final Map<String, Integer> servedByPath = new ConcurrentHashMap<>();
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger mostOpen = new AtomicInteger();
     private final AtomicLong lastEnd = new AtomicLong(System.nanoTime());
+    private volatile Duration callTime;
 
     Partner() {
+        this(CALLS_AT_ONCE, CALL);
+    }
+
+    Partner(int callsAtOnce, Duration callTime) {
+        this.places = new Semaphore(callsAtOnce, true);
+        this.callTime = callTime;
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(HOST), 0), 0);
         } catch (IOException e) {
@@ -54,13 +61,18 @@ final class Partner implements AutoCloseable {
             mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
             exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
             places.acquireUninterruptibly();
-            Time.pause(CALL);
+            Time.pause(callTime);
             places.release();
             open.decrementAndGet();
             lastEnd.accumulateAndGet(System.nanoTime(), Math::max);
             servedByPath.merge(exchange.getRequestURI().getPath(), 1, Integer::sum);
             exchange.sendResponseHeaders(NO_CONTENT, -1);
         }
+    }
+
+    /** Answers all further calls at once. */
+    void recover() {
+        callTime = Duration.ZERO;
     }
 
     /** The address of the call with a number. */

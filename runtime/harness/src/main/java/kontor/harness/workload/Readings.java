@@ -23,6 +23,7 @@ record Readings(long size) {
     private static final int BLOCK = 10_000;
     private static final long FIRST_AMOUNT = 1_000_000_000;
     private static final int PAGE = 20;
+    private static final String OF_METER = "{\"meter\":\"m" + SLOT + "\"}";
 
     static void query(Session session, Table table) {
         var readings = new Readings(session.options.size(USUAL_SIZE));
@@ -68,21 +69,26 @@ record Readings(long size) {
         return Math.ceilDiv(inBlock - meter % METERS_A_BLOCK, METERS_A_BLOCK);
     }
 
-    private Traffic byId() {
+    Traffic byId() {
         return traffic("/db/Reading/r" + SLOT, size, (row, body) -> amount(body) == FIRST_AMOUNT + row);
     }
 
     Traffic list() {
-        return traffic("/db/Reading?limit=100&where=" + ofMeter(), meters(), (meter, body) -> {
+        return list(OF_METER);
+    }
+
+    /** Lists by a condition that selects the rows of the meter in its slot. */
+    Traffic list(String condition) {
+        return traffic("/db/Reading?limit=100&where=" + where(condition), meters(), (meter, body) -> {
             var rows = body.path("items");
             return rows.size() == rowsOf(meter)
                     && rows.valueStream().allMatch(row -> meterOf(amount(row) - FIRST_AMOUNT) == meter);
         });
     }
 
-    private Traffic count() {
+    Traffic count() {
         return traffic(
-                "/db/Reading/count?where=" + ofMeter(),
+                "/db/Reading/count?where=" + where(OF_METER),
                 meters(),
                 (meter, body) -> body.path("count").asLong(-1) == rowsOf(meter));
     }
@@ -99,10 +105,6 @@ record Readings(long size) {
 
     private static long amount(JsonNode row) {
         return row.path("state").path("amount").asLong();
-    }
-
-    private static String ofMeter() {
-        return where("{\"meter\":\"m" + SLOT + "\"}");
     }
 
     private static String where(String json) {

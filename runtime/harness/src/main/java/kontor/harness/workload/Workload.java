@@ -30,6 +30,8 @@ public enum Workload {
     BACKUP(Backups::track),
     RESTORE(Backups::restore),
     GROWTH(Growth::run),
+    AGED(Aged::run),
+    BACKLOG(Backlog::run),
     SOAK(Soak::run),
     JMH(Jmh::run);
 
