@@ -178,7 +178,7 @@ public final class SqliteLists implements ListRows {
     public CompletionStage<Void> runs(
             @Nullable RunState state, @Nullable String rule, Mark before, Sink<Mark, RunRecord> sink) {
         var sql = Sql.of(
-                "SELECT " + RowMappers.RUN + ", r.run FROM k_run r " + index(state),
+                "SELECT " + RowMappers.RUN + ", r.run FROM k_run r " + index(state, rule),
                 " JOIN k_message m ON m.position = r.message WHERE r.run < ",
                 Sql.value(before.position()),
                 state == null ? "" : " AND " + isIn(state),
@@ -190,6 +190,10 @@ public final class SqliteLists implements ListRows {
                 db -> db.readWhile(
                         sql,
                         row -> sink.add(new Mark(row.getLong(RowMappers.RUN_COLUMNS + 1), 0), RowMappers.run(row, 1))));
+    }
+
+    private static String index(@Nullable RunState state, @Nullable String rule) {
+        return rule == null ? index(state) : index(state).replace("k_run_state", "k_run_rule_state");
     }
 
     // The index is named, because SQLite would rather scan all runs in order than sort a few.
@@ -216,7 +220,7 @@ public final class SqliteLists implements ListRows {
     @Override
     public CompletionStage<Long> countRuns(RunState state, @Nullable String rule, long enough) {
         var sql = Sql.of(
-                "SELECT count(*) FROM (SELECT 1 FROM k_run r " + index(state) + " WHERE " + isIn(state),
+                "SELECT count(*) FROM (SELECT 1 FROM k_run r " + index(state, rule) + " WHERE " + isIn(state),
                 Sql.and("r.rule = ", rule),
                 " LIMIT ",
                 Sql.value(enough),

@@ -131,6 +131,7 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
+            indexStatesOfRules(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -163,6 +164,7 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
+            indexStatesOfRules(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -232,6 +234,11 @@ public final class SqliteSchema {
             }
             db.exec("CREATE INDEX IF NOT EXISTS " + indexes.get(i));
         }
+    }
+
+    /** Format 9 lists the runs of a rule in a state. A run that completes without a pause never enters this index. */
+    private static void indexStatesOfRules(SqlConnection db) throws SQLException {
+        db.exec("CREATE INDEX IF NOT EXISTS k_run_rule_state ON k_run(rule, state) WHERE " + NOTABLE);
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.
