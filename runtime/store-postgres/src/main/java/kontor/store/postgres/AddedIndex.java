@@ -24,8 +24,12 @@ record AddedIndex(String name, String table, String column, String keys) {
     private static final AddedIndex STEPS =
             new AddedIndex("event_step", "event", "run", "(run, step) WHERE version > " + Events.UNINDEXED);
 
+    // A run that completes without a pause never enters it.
+    private static final AddedIndex STATES_OF_RULES = new AddedIndex(
+            "run_rule_state", "run", "rule", "(rule, state, position) WHERE state NOT IN ('COMPLETED', 'RUNNING')");
+
     static final List<AddedIndex> ALL =
-            Stream.concat(SUBJECTS.stream(), Stream.of(STEPS)).toList();
+            Stream.concat(SUBJECTS.stream(), Stream.of(STEPS, STATES_OF_RULES)).toList();
 
     String definition() {
         return name + " ON {schema}." + table + keys;
