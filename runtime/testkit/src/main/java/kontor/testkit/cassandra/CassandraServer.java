@@ -247,18 +247,9 @@ public final class CassandraServer implements AutoCloseable {
                 (Long) beans.getAttribute(name, "Value"));
     }
 
-    /** Returns the rows that reads in a keyspace have passed before any filter, rounded up by at most a fifth. An empty read counts as one. */
-    public long rowsRead(String keyspace) {
-        var reads = manage("metrics:name=LiveScannedHistogram,type=Keyspace,keyspace=" + keyspace, (beans, name) ->
-                (long[]) beans.invoke(name, "values", new Object[0], new String[0]));
-        long rows = 0;
-        long bound = 1;
-        for (long inBucket : reads) {
-            rows += inBucket * bound;
-            // The buckets of Cassandra's EstimatedHistogram.
-            bound = Math.max(bound + 1, Math.round(bound * 1.2));
-        }
-        return rows;
+    /** The address of its MBeans. */
+    public String jmxUrl() {
+        return "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
     }
 
     private long completedTasks(String type) {
@@ -275,8 +266,7 @@ public final class CassandraServer implements AutoCloseable {
         if (server == null) {
             throw new IllegalStateException("it does not run, or was not started by this process");
         }
-        var url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
-        try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(url))) {
+        try (var connector = JMXConnectorFactory.connect(new JMXServiceURL(jmxUrl()))) {
             return action.apply(connector.getMBeanServerConnection(), new ObjectName("org.apache.cassandra." + bean));
         } catch (IOException | JMException e) {
             throw new IllegalStateException("the MBean " + bean + " of Cassandra has refused", e);

@@ -1,0 +1,37 @@
+package kontor.node.growth;
+
+/** The operations whose work grows with the store. They are the rows of the table in docs/limits.md. */
+enum MustGrow {
+    MATCHING(
+            "All",
+            "Counts, sums, downloads, `each` and semantic searches",
+            "They read every row that matches their condition."),
+    NO_INDEX("All", "A condition or an order that no index covers", "The store has to look at each row."),
+    WHOLE("All", "`/verify`, and an entity's `/replay`", "They check every event."),
+    NOUNS("All", "`/db`", "It counts the rows of every noun."),
+    FORECAST("All", "`/forecast`", "It reads all open runs, because any of them may affect the result."),
+    RUN_FILTERS(
+            "All",
+            "`/runs` by `release`, or by `rule` for completed runs",
+            "The runs are filtered, because an index would slow down every run."),
+    OPEN_RUNS("PostgreSQL", "`/rules` and `/inventory`", "They count the open runs of each rule in an index."),
+    RUN_COUNTS("All", "`/runs/states`", "It counts up to 10,000 runs in each state.");
+
+    private final String stores;
+    private final String operations;
+    private final String reason;
+
+    MustGrow(String stores, String operations, String reason) {
+        this.stores = stores;
+        this.operations = operations;
+        this.reason = reason;
+    }
+
+    boolean appliesTo(String store) {
+        return stores.equals("All") || stores.contains(store);
+    }
+
+    String row() {
+        return "| " + operations + " | " + stores + " | " + reason + " |";
+    }
+}
