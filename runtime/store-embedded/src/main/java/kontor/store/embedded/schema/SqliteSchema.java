@@ -131,7 +131,6 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
-            indexStatesOfRules(db);
             putMeta(db, "format", Integer.toString(FORMAT));
             putMeta(db, "shards", Integer.toString(shards));
             return;
@@ -164,7 +163,6 @@ public final class SqliteSchema {
             since7(db);
             since8(db);
             since9(db);
-            indexStatesOfRules(db);
             putMeta(db, "format", Integer.toString(FORMAT));
         }
     }
@@ -217,7 +215,7 @@ public final class SqliteSchema {
         addColumn(db, "k_message", "event", "INTEGER");
     }
 
-    /** Format 9 adds the indexes of subjects and steps. Older messages, also those in an older log, get the defaults until the start has indexed them. */
+    /** Format 9 adds the indexes of subjects, steps and the states of rules. Older messages, also those in an older log, get the defaults until the start has indexed them. */
     private static void since9(SqlConnection db) throws SQLException {
         addColumn(db, "k_message", "about", "INTEGER DEFAULT " + SubjectKeys.UNKNOWN);
         addColumn(db, "k_message", "holders", "TEXT DEFAULT ''");
@@ -225,6 +223,7 @@ public final class SqliteSchema {
                 "k_message_about ON k_message(about) WHERE about IS NOT NULL",
                 "k_message_holders ON k_message(type, holders)",
                 "k_run_row ON k_run(row, message) WHERE row IS NOT NULL",
+                "k_run_rule_state ON k_run(rule, state) WHERE " + NOTABLE,
                 // Most entities have a short history, and pay nothing.
                 "k_event_step ON k_event(run, step) WHERE version > " + MARK_INTERVAL);
         boolean hasMessages = db.number("SELECT max(position) FROM k_message") > 0;
@@ -234,11 +233,6 @@ public final class SqliteSchema {
             }
             db.exec("CREATE INDEX IF NOT EXISTS " + indexes.get(i));
         }
-    }
-
-    /** Format 9 lists the runs of a rule in a state. A run that completes without a pause never enters this index. */
-    private static void indexStatesOfRules(SqlConnection db) throws SQLException {
-        db.exec("CREATE INDEX IF NOT EXISTS k_run_rule_state ON k_run(rule, state) WHERE " + NOTABLE);
     }
 
     // For an IN with more than two values, SQLite would build a table at each write of a row.
