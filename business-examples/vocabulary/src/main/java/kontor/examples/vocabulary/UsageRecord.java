@@ -2,7 +2,6 @@ package kontor.examples.vocabulary;
 
 import java.time.Instant;
 import kontor.sdk.Indexed;
-import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param units the number of calls that it counts as
  */
 @Noun(fact = true)
-@IndexedBy({"account", "timestamp"})
 public record UsageRecord(
         String id,
         @Indexed String account,

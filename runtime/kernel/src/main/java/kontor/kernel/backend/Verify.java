@@ -2,6 +2,8 @@ package kontor.kernel.backend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,9 +150,19 @@ public final class Verify {
                 return "its row is at version " + row.version() + ", its history at " + folded.version();
             }
             return folded.equals(row)
+                            || asWritten(folded).equals(asWritten(row))
                             || (row.deleted() && withoutMigrated(folded).equals(withoutMigrated(row)))
                     ? null
                     : "its row differs from its history; `kontor rebuild " + noun.name() + "` rebuilds it";
+        }
+
+        // A column keeps the decimal 1E+3, which an event's text has as the integer 1000.
+        private static EntityState asWritten(EntityState entity) {
+            var state = entity.state() == null
+                    ? null
+                    : (ObjectNode) Json.parseOwn(Json.text(entity.state()).getBytes(StandardCharsets.UTF_8));
+            return new EntityState(
+                    entity.version(), entity.createdAt(), entity.updatedAt(), entity.deleted(), state, entity.hash());
         }
 
         // A migration skips deleted rows, whose column may hold null or 0.

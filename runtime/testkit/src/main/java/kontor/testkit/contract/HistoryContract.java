@@ -67,6 +67,13 @@ public interface HistoryContract extends StoreUnderTest {
     }
 
     @Test
+    default void aNumberWithAnExponentIsNoDamage() {
+        write(created("round", "{'id':'round','price':1E+3}", 1));
+
+        assertThat(got(backed().verify(_ -> {}))).isEmpty();
+    }
+
+    @Test
     default void anAlteredEventAndAnAlteredRowAreReportedAndTheRowIsRebuilt() {
         var honest = updated("a", kept(created("a", "{'id':'x','views':1}", 1)), "{'views':2}", 2);
         var event = honest.event();
