@@ -9,6 +9,8 @@ import kontor.kernel.Names;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
+import kontor.kernel.model.Sizes;
+import kontor.kernel.port.WriteSizes;
 import kontor.kernel.run.JointUndo;
 import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunRecord;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the code that the parent follows; null in a page of a version without releases
  * @param branch whether its only row is a branch of an {@code all} or {@code first}; the id is then the item's place
  * @param joint whether its runs are compensated together with their parent
+ * @param parentBytes the size of the messages and steps that its runs have to read; zero if it carries them, or if that is unknown
  */
 public record EachPage(
         String parent,
@@ -50,9 +53,29 @@ public record EachPage(
         List<String> ids,
         RunHost.@Nullable Choice code,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean joint) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean joint,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long parentBytes) {
     /** The type of the message that carries a page. */
     public static final String TYPE = Names.PAGE;
+
+    /** Creates a page without the size of its parent. */
+    public EachPage(
+            String parent,
+            int shard,
+            int step,
+            int page,
+            String rule,
+            Message message,
+            @Nullable List<StepRecord> prefix,
+            Instant startedAt,
+            @Nullable EachPage within,
+            @Nullable String row,
+            List<String> ids,
+            RunHost.@Nullable Choice code,
+            boolean branch,
+            boolean joint) {
+        this(parent, shard, step, page, rule, message, prefix, startedAt, within, row, ids, code, branch, joint, 0);
+    }
 
     /** Creates a page whose completed runs are kept. */
     public EachPage(
@@ -128,14 +151,36 @@ public record EachPage(
                 ids,
                 code,
                 false,
-                joint);
+                joint,
+                Sizes.of(parent.message().data())
+                        + parentBytesOf(parent.message())
+                        + parent.steps().stream().mapToLong(WriteSizes::step).sum());
     }
 
     /** Returns the page of the same step that starts the branch of an item. */
     EachPage ofBranch(int item) {
         var only = List.of(Integer.toString(item));
         return new EachPage(
-                parent, shard, step, item, rule, message, prefix, startedAt, within, row, only, code, true, joint);
+                parent,
+                shard,
+                step,
+                item,
+                rule,
+                message,
+                prefix,
+                startedAt,
+                within,
+                row,
+                only,
+                code,
+                true,
+                joint,
+                parentBytes);
+    }
+
+    /** Returns the {@link #parentBytes} of the page that a message carries, or else zero. */
+    static long parentBytesOf(Message message) {
+        return message.type().equals(TYPE) ? message.data().path("parentBytes").asLong() : 0;
     }
 
     /** Whether a message starts a branch. */

@@ -52,8 +52,9 @@ final class LoadedRun {
 
     /** Estimates its heap. Parsed JSON takes about six times its text, and the rule has a copy as records. */
     long bytes() {
-        // The rows of a page share its message.
-        long text = run.row() == null ? Sizes.of(message.data()) : 0;
+        long text = EachPage.parentBytesOf(message);
+        // The rows of a page share the JSON of their page and their parent.
+        text = run.row() == null || EachPage.isBranch(message) ? text + Sizes.of(message.data()) : text / 4;
         for (var step : steps) {
             text += WriteSizes.step(step);
         }

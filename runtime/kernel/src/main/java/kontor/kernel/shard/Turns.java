@@ -184,7 +184,7 @@ final class Turns {
                 // It costs little more than its timer.
             }
             case STORED, READY -> {
-                long bytes = PLACE_BYTES + (place.stage == Stage.READY ? LANE_BYTES : 0);
+                long bytes = (long) PLACE_BYTES + (place.stage == Stage.READY ? LANE_BYTES : 0);
                 (place.need == Need.MEMORY_AND_PACE ? memory.woken() : lane.rule.queued).add(sign * bytes);
             }
             case AHEAD, LOADED -> {

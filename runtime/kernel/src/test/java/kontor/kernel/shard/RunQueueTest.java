@@ -3,12 +3,14 @@ package kontor.kernel.shard;
 import static kontor.sdk.Do.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
@@ -176,6 +178,20 @@ class RunQueueTest {
 
         assertThat(lastStarted()).isEqualTo("other");
         workOff(50);
+    }
+
+    @Test
+    void aBranchCountsTheMessageOfItsParent() {
+        send("order");
+        var parent = shard.stored(shard.runs().getFirst());
+        var page = EachPage.naming(parent, 0, 0, List.of());
+        for (int item = 0; item < 200; item++) {
+            shard.submit(ShardHarness.seen("page" + item, "order")
+                    .as(EachPage.TYPE, Json.parseOwn(Wire.write(page.ofBranch(item), EachPage.class))));
+        }
+
+        assertThat(shard.runs()).hasSize(201);
+        assertThat(shard.started()).hasSizeBetween(5, 25);
     }
 
     @Test

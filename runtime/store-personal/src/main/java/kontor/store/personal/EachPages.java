@@ -28,7 +28,8 @@ final class EachPages {
                 page.ids(),
                 page.code(),
                 page.branch(),
-                page.joint());
+                page.joint(),
+                page.parentBytes());
         // The carrier has members that are not the page's: the keys of flow control.
         return carrier.as(carrier.type(), RunKeys.inherit(carrier.data(), Wire.tree(other)));
     }
