@@ -35,6 +35,10 @@ final class PlainFilter {
     /** A claim spells out all digits of a number. */
     private static final int MAX_SCALE = 1_000;
 
+    private static final int FEW_VALUES = 50;
+    /** About so many rows are decrypted in the time of one lookup. */
+    private static final int ROWS_PER_LOOKUP = 4;
+
     private static final Pattern COMBINING_MARK = Pattern.compile("\\p{M}");
 
     private final Queries store;
@@ -98,6 +102,7 @@ final class PlainFilter {
         var until = field.completeUntil(keys.registry().fields()).orElse(null);
         var erased = field.erased();
         if (until == null
+                || isScanCheaper(values.size())
                 || values.stream()
                         .anyMatch(value -> !hasOneClaim(value)
                                 || Matching.equal(field.field().shape(), erased, value))) {
@@ -118,6 +123,12 @@ final class PlainFilter {
         }
         var claimed = new Filter.Compare("id", Operator.IN, Json.of(ids));
         return until.equals(Instant.MAX) ? claimed : new Filter.Any(List.of(claimed, FieldClaims.writtenSince(until)));
+    }
+
+    private boolean isScanCheaper(int values) {
+        int rows = values * ROWS_PER_LOOKUP;
+        return values > FEW_VALUES
+                && await(store.ids(noun.name(), Filter.EVERY, null, rows)).size() < rows;
     }
 
     /** Whether all values that equal an operand have its claim. */

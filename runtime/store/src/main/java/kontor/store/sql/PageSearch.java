@@ -112,6 +112,8 @@ public final class PageSearch<T> {
     private void advance(Region region, Order order, int depth) throws SQLException {
         var ahead = region;
         long first = limit > USUAL_PAGE ? RowSearch.FIRST_BUDGET : Math.max(limit, RowSearch.FIRST_BUDGET);
+        // Each window sends the whole filter, so it should not be shorter than that.
+        first = Math.max(first, RowSearch.listedValues(filter));
         for (long budget = first; found.size() < limit; budget *= RowSearch.GROWTH) {
             var choices = search.choices(ahead, order.column);
             if (choices.isEmpty() || choices.stream().anyMatch(List::isEmpty)) {

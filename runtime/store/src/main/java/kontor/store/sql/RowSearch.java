@@ -50,6 +50,18 @@ public final class RowSearch {
         return filter.equals(Filter.EVERY) ? table.dialect() : new RowSearch(table, filter).narrowest(Region.ALL);
     }
 
+    /** Counts the values in the lists of a filter. */
+    public static long listedValues(Filter filter) {
+        return switch (filter) {
+            case Filter.Compare compare -> compare.value().size();
+            case Filter.All(var all) ->
+                all.stream().mapToLong(RowSearch::listedValues).sum();
+            case Filter.Any(var any) ->
+                any.stream().mapToLong(RowSearch::listedValues).sum();
+            case Filter.Not(var not) -> listedValues(not);
+        };
+    }
+
     /** Returns the useful scans for each of the filter's regions in a window, the most promising first. */
     List<List<IndexScan>> choices(Region window, @Nullable Column order) {
         return window.clip(regions).stream().map(region -> scans(region, order)).toList();

@@ -9,6 +9,7 @@ import kontor.store.advice.WastefulQueries;
 import kontor.store.advice.WastefulQueries.Watch;
 import kontor.store.embedded.schema.SqliteNounTable;
 import kontor.store.embedded.sqlite.SqlConnection;
+import kontor.store.sql.RowSearch;
 import kontor.store.sql.TableIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,7 @@ public final class QueryMeter {
     private void report(long returned, @Nullable String order) throws SQLException {
         long steps = db.steps() - start - returned * STEPS_TO_RETURN_A_ROW;
         if (steps >= WastefulQueries.MIN_ROWS * STEPS_PER_ROW && watch.isWorthMeasuring()) {
-            long read = (steps - listedValues(where) * STEPS_PER_LISTED_VALUE) / stepsPerRow(order);
+            long read = (steps - RowSearch.listedValues(where) * STEPS_PER_LISTED_VALUE) / stepsPerRow(order);
             watch.ended(Math.min(read, db.number("SELECT max(_row) FROM " + table.relation())), returned);
         }
     }
@@ -65,16 +66,5 @@ public final class QueryMeter {
                 + where.fields().count() * STEPS_PER_COMPARISON
                 + (sorts.isEmpty() ? 0 : STEPS_TO_SORT_A_ROW)
                 + (isIndexed ? STEPS_THROUGH_AN_INDEX + table.noun().fields().size() : 0);
-    }
-
-    private static long listedValues(Filter filter) {
-        return switch (filter) {
-            case Filter.Compare compare -> compare.value().size();
-            case Filter.All(var all) ->
-                all.stream().mapToLong(QueryMeter::listedValues).sum();
-            case Filter.Any(var any) ->
-                any.stream().mapToLong(QueryMeter::listedValues).sum();
-            case Filter.Not(var not) -> listedValues(not);
-        };
     }
 }
