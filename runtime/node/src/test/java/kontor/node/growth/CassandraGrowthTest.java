@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 
 /** Counts the rows that the server's reads have passed, and one for each read that has found none. */
 class CassandraGrowthTest extends GrowthContract {
     private static final String KEYSPACE = "growth";
 
-    @AutoClose("destroy")
     private final Process counter = new ProcessBuilder(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:TieredStopAtLevel=1",
@@ -26,6 +25,11 @@ class CassandraGrowthTest extends GrowthContract {
 
     CassandraGrowthTest() throws IOException {
         super("Cassandra");
+    }
+
+    @AfterAll
+    void stopCounting() {
+        counter.destroy();
     }
 
     @Override

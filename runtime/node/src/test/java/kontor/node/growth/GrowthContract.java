@@ -126,7 +126,8 @@ abstract class GrowthContract {
     void everyReasonIsNeeded() {
         assertThat(Probe.ALL.stream().filter(this::grows).map(Probe::reason))
                 .containsAll(Stream.of(MustGrow.values())
-                        .filter(reason -> reason.appliesTo(store))
+                        // At these sizes, a start is too close to the threshold.
+                        .filter(reason -> reason.appliesTo(store) && reason != MustGrow.WAITS)
                         .toList());
     }
 

@@ -8,14 +8,21 @@ enum MustGrow {
             "They read every row that matches their condition."),
     NO_INDEX("All", "A condition or an order that no index covers", "The store has to look at each row."),
     WHOLE("All", "`/verify`, and an entity's `/replay`", "They check every event."),
-    NOUNS("All", "`/db`", "It counts the rows of every noun."),
+    NOUNS("Embedded, PostgreSQL", "`/db`", "It counts the rows of every noun."),
     FORECAST("All", "`/forecast`", "It reads all open runs, because any of them may affect the result."),
     RUN_FILTERS(
             "All",
             "`/runs` by `release`, or by `rule` for completed runs",
             "The runs are filtered, because an index would slow down every run."),
     OPEN_RUNS("PostgreSQL", "`/rules` and `/inventory`", "They count the open runs of each rule in an index."),
-    RUN_COUNTS("All", "`/runs/states`", "It counts up to 10,000 runs in each state.");
+    RUN_COUNTS("Embedded, PostgreSQL", "`/runs/states`", "It counts up to 10,000 runs in each state."),
+    WAITS("All", "Starting a node", "It searches again for each open wait."),
+    SINCE("Embedded", "`/events` with `since`", "It may pass up to 4,096 older messages."),
+    SORTS("Cassandra", "Sorted lists", "Its indexes have no order, so the node sorts the matching rows."),
+    FEWER_INDEXES(
+            "Cassandra", "A condition on `updatedAt`, or on a field that is only `@Unique`", "They have no index."),
+    SUBJECTS("Cassandra", "Runs and messages by subject, and the wait of an old run", "Subjects have no index."),
+    RUN_LISTS("Cassandra", "`/runs` by `rule` alone, and lists of running or open runs", "They filter a longer list.");
 
     private final String stores;
     private final String operations;
