@@ -72,11 +72,9 @@ final class NodeEntry implements AutoCloseable {
                 .anyMatch(noun -> !FieldMigration.all(noun.shape()).isEmpty())) {
             requireUpgrade("a migration");
         }
-        // An older node would write rows without the keys by which queries then look for them.
-        if (store.kind().equals("cassandra")
-                && model.nouns().stream()
-                        .anyMatch(noun ->
-                                !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
+        // On Cassandra, an older node would write rows without the keys by which queries then look for them.
+        if (model.nouns().stream()
+                .anyMatch(noun -> !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
             requireUpgrade("an @IndexedBy");
         }
         if (!compared) {

@@ -54,10 +54,7 @@ record NodeParts(
         var store = StoreChain.open(config, meters, files, ownership);
         opened.push(store::close);
         awaitContact(config, store);
-        boolean followsEarlierVersion = new EarlierPruning(store).noteBeforeStart(config.retention());
-        if (followsEarlierVersion && !ownership.hasSeparateKeys()) {
-            keepKeysForEarlierSnapshots(config);
-        }
+        boolean followsEarlierVersion = noteEarlierVersion(config, store, ownership);
         var presence = NodePresence.announce(store);
         opened.push(presence::close);
         var keys = JournalKeyRing.keysOfNode(config, store);
@@ -101,6 +98,14 @@ record NodeParts(
                 webhooks,
                 pause,
                 followsEarlierVersion);
+    }
+
+    private static boolean noteEarlierVersion(NodeConfig config, JournalStore store, StorageOwnership ownership) {
+        boolean follows = new EarlierPruning(store).noteBeforeStart(config.retention());
+        if (follows && !ownership.hasSeparateKeys()) {
+            keepKeysForEarlierSnapshots(config);
+        }
+        return follows;
     }
 
     // An earlier version leaves no record of the snapshots that it takes.

@@ -18,6 +18,7 @@ import kontor.kernel.model.Shapes;
 import kontor.sdk.Default;
 import kontor.sdk.Was;
 import kontor.sdk.words.Noun;
+import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,7 @@ class PastStateTest {
     }
 
     @Test
+    @Seeded
     void aPastStateIsThePlainFoldAlsoIfCheckpointsAreMissingOrOfAnotherHistory() {
         Seeds.first(20).forEach(seed -> {
             var random = new Random(seed);
@@ -111,6 +113,7 @@ class PastStateTest {
     }
 
     @Test
+    @Seeded
     void anyOfAHundredThousandVersionsTakesLittleMoreThanOneIntervalOfReads() {
         Seeds.first(1).forEach(seed -> {
             var history = new Drawn(new Random(seed), 100_000);

@@ -22,10 +22,12 @@ import kontor.kernel.port.Futures;
 import kontor.node.TestNode;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose partner does not answer. */
+@Tag("slow")
 class SlowPartnerTest {
     private static final CountDownLatch ANSWERS = new CountDownLatch(1);
     private static final Set<String> HEARD = Collections.synchronizedSet(new LinkedHashSet<>());

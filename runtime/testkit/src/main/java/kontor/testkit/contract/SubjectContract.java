@@ -20,10 +20,12 @@ import kontor.kernel.run.RunRelease;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.where.WaitQueries;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A search by subject finds what a scan finds. */
+@ApiStatus.Internal
 public interface SubjectContract extends StoreUnderTest {
 
     private <T> List<T> pages(Function<@Nullable String, CompletionStage<Page<T>>> list) {
