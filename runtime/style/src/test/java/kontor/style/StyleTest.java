@@ -69,7 +69,9 @@ class StyleTest {
 
         /** The command line and the benchmarks print for a user at a terminal. */
         boolean mayPrint() {
-            return !isTest() && path.matches("runtime/(node|cli|bench|harness|test-runner)/.*");
+            // CassandraRows is a process of its own, whose output a test reads.
+            return (!isTest() && path.matches("runtime/(node|cli|bench|harness|test-runner)/.*"))
+                    || path.endsWith("/growth/CassandraRows.java");
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.entity.HistoryCheckpoint;
 
 /** Grows a store from one size to another. A size is the number of sales, and of each hot product's versions. */
 record Filling(Site site, int from, int to) {
@@ -25,7 +26,10 @@ record Filling(Site site, int from, int to) {
             "ApiKey", "{'id':'k#','account':'c#','hash':'#'}");
 
     void fill(List<String> hotProducts) {
-        hotProducts.forEach(id -> site.post("/verbs/Ware.sell", "{'id':'%s','times':%d}".formatted(id, to - from)));
+        // At both sizes, the newest version is about equally far from a checkpoint.
+        int versions =
+                from == 0 ? to : Math.ceilDiv(to - from, HistoryCheckpoint.INTERVAL) * HistoryCheckpoint.INTERVAL;
+        hotProducts.forEach(id -> site.post("/verbs/Ware.sell", "{'id':'%s','times':%d}".formatted(id, versions)));
         importRows("Sale", IntStream.range(from, to).mapToObj(Filling::sale));
         ROWS.forEach((noun, row) -> importRows(noun, numbered(row)));
         for (var verb : List.of("paid", "sleep", "expect", "fail")) {

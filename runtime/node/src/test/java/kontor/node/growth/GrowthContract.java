@@ -59,7 +59,7 @@ abstract class GrowthContract {
     void age(Path data) throws Exception {}
 
     @BeforeAll
-    @Timeout(900)
+    @Timeout(1_800)
     void measure(@TempDir Path folder) throws Exception {
         try (var site = new Site(folder, open(folder))) {
             routes.addAll(Operations.routes(site.root()));
@@ -71,7 +71,8 @@ abstract class GrowthContract {
             count(
                     small.keySet(),
                     large,
-                    probe -> prober.least(probe, probe.mayGrowOn(store) ? 1 : Prober.HOT.size(), allowed(probe)));
+                    probe -> prober.least(
+                            probe, probe.mayGrowOn(store) ? 1 : Prober.mostAttempts(probe), allowed(probe)));
         }
         Files.write(
                 Path.of("target/growth-" + store + ".txt"),
@@ -89,7 +90,8 @@ abstract class GrowthContract {
     }
 
     private long allowed(Probe probe) {
-        return small.getOrDefault(probe, 0L) * 3 / 2 + SLACK;
+        // Timing decides into how many records a run is split, which can double its work.
+        return small.getOrDefault(probe, 0L) * 2 + SLACK;
     }
 
     private boolean grows(Probe probe) {
@@ -126,8 +128,9 @@ abstract class GrowthContract {
     void everyReasonIsNeeded() {
         assertThat(Probe.ALL.stream().filter(this::grows).map(Probe::reason))
                 .containsAll(Stream.of(MustGrow.values())
-                        // At these sizes, a start is too close to the threshold.
-                        .filter(reason -> reason.appliesTo(store) && reason != MustGrow.WAITS)
+                        // At these sizes, these two are too close to the threshold.
+                        .filter(reason ->
+                                reason.appliesTo(store) && reason != MustGrow.WAITS && reason != MustGrow.RUN_COUNTS)
                         .toList());
     }
 

@@ -15,14 +15,17 @@ enum MustGrow {
             "`/runs` by `release`, or by `rule` for completed runs",
             "The runs are filtered, because an index would slow down every run."),
     OPEN_RUNS("PostgreSQL", "`/rules` and `/inventory`", "They count the open runs of each rule in an index."),
-    RUN_COUNTS("Embedded, PostgreSQL", "`/runs/states`", "It counts up to 10,000 runs in each state."),
+    RUN_COUNTS("All", "`/runs/states`", "It counts up to 10,000 runs in each state."),
     WAITS("All", "Starting a node", "It searches again for each open wait."),
     SINCE("Embedded", "`/events` with `since`", "It may pass up to 4,096 older messages."),
     SORTS("Cassandra", "Sorted lists", "Its indexes have no order, so the node sorts the matching rows."),
     FEWER_INDEXES(
             "Cassandra", "A condition on `updatedAt`, or on a field that is only `@Unique`", "They have no index."),
     SUBJECTS("Cassandra", "Runs and messages by subject, and the wait of an old run", "Subjects have no index."),
-    RUN_LISTS("Cassandra", "`/runs` by `rule` alone, and lists of running or open runs", "They filter a longer list.");
+    RUN_LISTS(
+            "Cassandra",
+            "`/runs` and `/runs/states` by `rule` alone, and lists of running or open runs",
+            "They filter a longer list.");
 
     private final String stores;
     private final String operations;

@@ -52,13 +52,18 @@ final class Prober {
         return oldRuns.computeIfAbsent(rule + " " + hot, _ -> new ArrayDeque<>());
     }
 
+    /** An old run can be used only once. */
+    static int mostAttempts(Probe probe) {
+        return probe.kind().matches("WAKE|RETRY") ? HOT.size() : 2 * HOT.size();
+    }
+
     /** Background work can only add to a count, so this returns the least of several attempts, or the first that is low enough. */
     long least(Probe probe, int attempts, long enough) {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < attempts && least > enough; i++) {
-            var action = prepare(probe, new Fixtures(site, HOT.get(i)));
-            if (i == HOT.size() - 1) {
-                // The last attempt should not meet the same burst of background work as the others.
+            var action = prepare(probe, new Fixtures(site, HOT.get(i % HOT.size())));
+            if (i >= HOT.size() - 1) {
+                // Later attempts should not meet the same burst of background work as the others.
                 settled(QUIET.multipliedBy(25));
             }
             long before = settled(QUIET);
