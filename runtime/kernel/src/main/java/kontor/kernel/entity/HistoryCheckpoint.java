@@ -33,6 +33,16 @@ public record HistoryCheckpoint(long version, Instant time, String hash, long cr
         return new HistoryCheckpoint(event.version(), event.time(), event.hash(), created, next);
     }
 
+    /** Completes the fold of the latest events with a checkpoint that reaches at least to the first of them. */
+    public HistoryCheckpoint onTopOf(HistoryCheckpoint earlier) {
+        if (created > 0) {
+            return this;
+        }
+        var all = new HashMap<>(earlier.updated);
+        all.putAll(updated);
+        return new HistoryCheckpoint(version, time, hash, earlier.created, all);
+    }
+
     /** Whether this is the event at which the checkpoint was made. */
     public boolean isOf(EntityEvent event) {
         return event.version() == version && event.hash().equals(hash);

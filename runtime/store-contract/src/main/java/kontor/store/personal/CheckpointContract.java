@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.List;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
@@ -31,9 +32,9 @@ public abstract class CheckpointContract extends Guests {
     protected abstract JournalStore empty();
 
     private static void grow(PersonalStore store, String id, int versions) {
-        var guest = EntityState.NONE;
+        var guest = await(store.entity("Guest", id)).orElse(EntityState.NONE);
         var events = new ArrayList<ShardEvent>();
-        for (int i = 1; i <= versions; i++) {
+        for (int i = (int) guest.version() + 1; i <= versions; i++) {
             var state = (ObjectNode) Json.of(new Guest(id, "Ada " + i / 70, BigDecimal.ONE, "room " + i));
             var stored = StoreFixtures.stored(GUEST, id, guest, new EntityCommand.Put(state), i);
             events.add(new ShardEvent.EntityWritten(stored));
@@ -68,6 +69,19 @@ public abstract class CheckpointContract extends Guests {
             assertThat(await(new PastState(store, GUEST, "a").at(200)).toString())
                     .contains("room 200")
                     .doesNotContain("Ada ");
+        }
+    }
+
+    @Test
+    void checkpointsThatAreFoldedFromPassingWritesEqualThoseOfTheStoredEvents() {
+        try (var store = node(empty())) {
+            var writer = new CheckpointWriter(store.inner(), MODEL::nouns);
+            for (int versions : List.of(103, 150, 305)) {
+                grow(store, "a", versions);
+                writer.writeDue();
+            }
+            assertCheckpoint(store, "a", 200);
+            assertCheckpoint(store, "a", 300);
         }
     }
 

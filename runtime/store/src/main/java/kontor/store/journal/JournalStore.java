@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.backend.Verify;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Pruned;
@@ -139,9 +140,9 @@ public interface JournalStore extends Store, AutoCloseable {
         return new KontorException(Code.NOT_SUPPORTED, "this store cannot " + task);
     }
 
-    /** Sets the listener for entities whose histories may lack a checkpoint. It must not block. */
+    /** Reports each durable event of a history that is long enough for checkpoints, and, without an event, a read that has missed one. */
     @ApiStatus.Internal
-    default void onCheckpointDue(Consumer<EntityId> listener) {}
+    default void onCheckpointDue(BiConsumer<EntityId, @Nullable EntityEvent> listener) {}
 
     /** Returns the shards that have written a record. */
     CompletionStage<List<Integer>> shards();

@@ -6,11 +6,16 @@ import static kontor.kernel.port.Futures.await;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.HistoryCheckpoint;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Page;
@@ -19,6 +24,7 @@ import kontor.store.journal.JournalStore;
 import kontor.store.journal.JournalStore.EntityId;
 import kontor.store.journal.PlainJournal.Snapshot;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,20 +46,38 @@ public final class CheckpointWriter {
     private final JournalStore store;
     private final Supplier<? extends Collection<NounModel>> nouns;
     private final Set<EntityId> due = ConcurrentHashMap.newKeySet();
+    private final FollowedHistories followed = new FollowedHistories();
+    private final BlockingQueue<Map.Entry<EntityId, HistoryCheckpoint>> folded = new LinkedBlockingQueue<>(MOST_DUE);
 
     /** Begins to note the entities of a store that lack a checkpoint. */
     public CheckpointWriter(JournalStore store, Supplier<? extends Collection<NounModel>> nouns) {
         this.store = store;
         this.nouns = nouns;
-        store.onCheckpointDue(entity -> {
-            if (due.size() < MOST_DUE) {
-                due.add(entity);
-            }
-        });
+        store.onCheckpointDue(this::note);
+    }
+
+    private void note(EntityId entity, @Nullable EntityEvent written) {
+        var reached = written == null ? null : followed.after(entity, written);
+        if (written != null && written.version() % INTERVAL != 0) {
+            return;
+        }
+        if ((reached == null || !folded.offer(Map.entry(entity, reached))) && due.size() < MOST_DUE) {
+            due.add(entity);
+        }
     }
 
     /** Writes the checkpoints of the entities that were noted. */
     public void writeDue() {
+        var ready = new ArrayList<Map.Entry<EntityId, HistoryCheckpoint>>();
+        folded.drainTo(ready);
+        await(Parallel.each(
+                ready,
+                Parallel.GENTLY,
+                one -> nounOf(one.getKey())
+                        .map(noun -> new StoredCheckpoints(
+                                        store.plain(), noun, one.getKey().id())
+                                .put(one.getValue()))
+                        .orElseGet(() -> CompletableFuture.completedStage(null))));
         await(Parallel.each(
                 due,
                 Parallel.GENTLY,
@@ -62,9 +86,13 @@ public final class CheckpointWriter {
 
     private void write(EntityId entity) {
         due.remove(entity);
-        nouns.get().stream()
+        nounOf(entity).ifPresent(noun -> extend(noun, entity.id()));
+    }
+
+    private Optional<? extends NounModel> nounOf(EntityId entity) {
+        return nouns.get().stream()
                 .filter(noun -> noun.names().contains(entity.noun()))
-                .forEach(noun -> extend(noun, entity.id()));
+                .findFirst();
     }
 
     /** Writes the checkpoints that any row lacks, unless that has been done in this store. */
@@ -127,6 +155,7 @@ public final class CheckpointWriter {
             await(Parallel.each(made, Parallel.GENTLY, stored::put));
             written += made.size();
         }
+        followed.complete(new EntityId(noun.name(), id), reached);
         return written;
     }
 }

@@ -5,9 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import kontor.kernel.backend.BackendStore;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.HistoryCheckpoint;
 import kontor.kernel.entity.Stored;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A node's whole store. A subclass gives its {@link #backend} and its {@link #documents}, and closes them. */
 public abstract class NodeStore extends BackendStore implements JournalStore {
-    private volatile Consumer<EntityId> checkpointDue = _ -> {};
+    private volatile BiConsumer<EntityId, @Nullable EntityEvent> checkpointDue = (_, _) -> {};
 
     /** Returns the port of the rows that belong to no shard. */
     protected abstract Documents documents();
@@ -51,14 +52,14 @@ public abstract class NodeStore extends BackendStore implements JournalStore {
     public CompletionStage<HistoryCheckpoint> checkpoint(NounModel noun, String id, long version) {
         return new StoredCheckpoints(plain(), noun, id).last(version).thenApply(found -> {
             if (version - found.version() >= HistoryCheckpoint.INTERVAL) {
-                checkpointDue.accept(new EntityId(noun.name(), id));
+                checkpointDue.accept(new EntityId(noun.name(), id), null);
             }
             return found;
         });
     }
 
     @Override
-    public void onCheckpointDue(Consumer<EntityId> listener) {
+    public void onCheckpointDue(BiConsumer<EntityId, @Nullable EntityEvent> listener) {
         checkpointDue = listener;
         if (forPeople() instanceof NodeStore view) {
             view.checkpointDue = listener;
@@ -80,8 +81,8 @@ public abstract class NodeStore extends BackendStore implements JournalStore {
     }
 
     private CompletionStage<Void> notingCheckpoint(Stored stored, CompletionStage<Void> written) {
-        return stored.event().version() % HistoryCheckpoint.INTERVAL == 0
-                ? written.thenRun(() -> checkpointDue.accept(new EntityId(stored.noun(), stored.id())))
+        return stored.event().version() >= HistoryCheckpoint.INTERVAL
+                ? written.thenRun(() -> checkpointDue.accept(new EntityId(stored.noun(), stored.id()), stored.event()))
                 : written;
     }
 

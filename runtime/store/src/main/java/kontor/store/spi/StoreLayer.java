@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import kontor.kernel.archive.Archive;
+import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.HistoryCheckpoint;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
@@ -114,7 +115,7 @@ public abstract class StoreLayer implements JournalStore {
     }
 
     @Override
-    public void onCheckpointDue(Consumer<EntityId> listener) {
+    public void onCheckpointDue(BiConsumer<EntityId, @Nullable EntityEvent> listener) {
         inner.onCheckpointDue(listener);
     }
 
