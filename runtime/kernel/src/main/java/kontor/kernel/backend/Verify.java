@@ -149,27 +149,19 @@ public final class Verify {
             if (folded.version() != row.version()) {
                 return "its row is at version " + row.version() + ", its history at " + folded.version();
             }
-            return folded.equals(row)
-                            || asWritten(folded).equals(asWritten(row))
-                            || (row.deleted() && withoutMigrated(folded).equals(withoutMigrated(row)))
+            return folded.equals(row) || comparable(folded).equals(comparable(row))
                     ? null
                     : "its row differs from its history; `kontor rebuild " + noun.name() + "` rebuilds it";
         }
 
-        // A column keeps the decimal 1E+3, which an event's text has as the integer 1000.
-        private static EntityState asWritten(EntityState entity) {
+        private EntityState comparable(EntityState entity) {
+            // A column keeps the decimal 1E+3, which an event's text has as the integer 1000.
             var state = entity.state() == null
-                    ? null
+                    ? Json.object()
                     : (ObjectNode) Json.parseOwn(Json.text(entity.state()).getBytes(StandardCharsets.UTF_8));
-            return new EntityState(
-                    entity.version(), entity.createdAt(), entity.updatedAt(), entity.deleted(), state, entity.hash());
-        }
-
-        // A migration skips deleted rows, whose column may hold null or 0.
-        private EntityState withoutMigrated(EntityState entity) {
-            var state = entity.state() == null ? Json.object() : entity.state().deepCopy();
+            // A migration skips deleted rows, whose column may hold null or 0.
             noun.fields().stream()
-                    .filter(field -> field.evolution().fill() != null)
+                    .filter(field -> entity.deleted() && field.evolution().fill() != null)
                     .forEach(field -> state.remove(field.name()));
             return new EntityState(
                     entity.version(), entity.createdAt(), entity.updatedAt(), entity.deleted(), state, entity.hash());
