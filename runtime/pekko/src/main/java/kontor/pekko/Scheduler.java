@@ -155,7 +155,7 @@ final class Scheduler extends AbstractActorWithTimers {
         var self = getSelf();
         var until = now.plus(node.settings().horizon());
         // The range includes the old horizon and excludes the new one, which belongs to the next read.
-        node.store().due(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
+        node.store().outlines(shard, horizon.minusNanos(1), until.minusNanos(1)).whenComplete((dues, failure) -> {
             if (failure != null) {
                 LOG.warn("shard {}: timers until {} could not be read; retrying", shard, until, failure);
             }

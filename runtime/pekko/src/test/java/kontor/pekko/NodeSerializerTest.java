@@ -80,6 +80,7 @@ class NodeSerializerTest {
             ShardCommand.OperateRun.class,
             ShardCommand.Watch.class,
             ShardCommand.NotLoaded.class,
+            ShardCommand.DelayedRead.class,
             ShardCommand.TickFound.class,
             ShardCommand.GatesDue.class,
             ShardCommand.TickDue.class);

@@ -65,7 +65,7 @@ final class StoryOutcome {
     private static String run(RunRecord run) {
         var result = run.result() == null ? "" : " -> " + Json.text(run.result());
         return "run " + run.rule() + (run.row() == null ? "" : "[" + run.row() + "]") + " of " + run.message() + " is "
-                + run.state().word() + (run.wakeAt() == null ? "" : " until " + run.wakeAt())
+                + run.state().word() + (run.timerAt() == null ? "" : " until " + run.wakeAt())
                 + (run.error() == null ? "" : " " + error(run.error())) + result;
     }
 

@@ -65,7 +65,8 @@ final class Playground implements Business {
             $.Tally.postponed,
             hit -> send(
                     $.Tally.echoedLate,
-                    new Tally.Hit(hit.other(), hit.tally(), hit.number()),
+                    // A large one is read from the store when it is due.
+                    new Tally.Hit(hit.other(), hit.tally().repeat(hit.number() % 2 == 0 ? 1 : 200), hit.number()),
                     in(minutes(hit.number() % 90))));
 
     final Rule attempted = on($.Tally.attempted, hit -> {

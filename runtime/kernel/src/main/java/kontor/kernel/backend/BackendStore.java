@@ -23,6 +23,7 @@ import kontor.kernel.message.Sought;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -94,6 +95,16 @@ public abstract class BackendStore implements Store {
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
         return backend().shardRows().run(run, lastStep);
+    }
+
+    @Override
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return backend().shardRows().outlines(shard, after, until).thenApply(all -> Recovery.due(all, after, until));
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return backend().shardRows().delayed(shard, due, id);
     }
 
     @Override

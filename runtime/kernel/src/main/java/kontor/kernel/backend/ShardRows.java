@@ -59,6 +59,16 @@ public interface ShardRows {
     /** Returns a shard's delayed messages and {@link Recovery#timer timers of runs}, in any order: at least those in (after, until]. */
     CompletionStage<List<Due>> timers(int shard, Instant after, Instant until);
 
+    /** Like {@link #timers}, but may reduce each message to its {@linkplain Due#outline outline}, so that many large ones fit into memory. */
+    default CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return timers(shard, after, until);
+    }
+
+    /** Reads one delayed message. The default reads all that are due with it. */
+    default CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return timers(shard, due.minusNanos(1), due).thenApply(all -> Due.find(all, id));
+    }
+
     /** Returns the waits of all shards for a message type. */
     CompletionStage<List<Waiting>> waits(String type);
 

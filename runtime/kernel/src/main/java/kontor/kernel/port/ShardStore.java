@@ -77,6 +77,16 @@ public interface ShardStore {
     /** Returns the suspended runs and delayed messages of a shard that are due in (after, until]. */
     CompletionStage<List<Due>> due(int shard, Instant after, Instant until);
 
+    /** Like {@link #due}, but may reduce each message to its {@linkplain Due#outline outline}, so that many large ones fit into memory. */
+    default CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return due(shard, after, until);
+    }
+
+    /** Reads one delayed message. The default reads all that are due with it. */
+    default CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return due(shard, due.minusNanos(1), due).thenApply(all -> Due.find(all, id));
+    }
+
     /** Returns all stored waits for a message type. The caller compares their field values. */
     CompletionStage<List<Waiting>> waiting(String type);
 

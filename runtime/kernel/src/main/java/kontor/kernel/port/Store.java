@@ -1,9 +1,11 @@
 package kontor.kernel.port;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
+import kontor.kernel.model.Sizes;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
@@ -124,7 +127,33 @@ public interface Store extends ShardStore, EntityStore, Queries, Maintenance {
     record EntityRow(String id, EntityState entity) {}
 
     /** A run or a delayed message that is due; exactly one of the two is set. */
-    record Due(Instant at, @Nullable String run, @Nullable Message message) {}
+    record Due(Instant at, @Nullable String run, @Nullable Message message) {
+        private static final int SMALL_BYTES = 256;
+
+        /** Drops the payload of a delayed message, unless it is too small to be worth a read. */
+        @ApiStatus.Internal
+        public static Message outline(Message message) {
+            return Sizes.of(message.data()) <= SMALL_BYTES
+                    ? message
+                    : message.as(message.type(), MissingNode.getInstance()).identifiedBy("");
+        }
+
+        /** Whether a message has lost its payload to {@link #outline}. */
+        @ApiStatus.Internal
+        public static boolean isOutline(Message message) {
+            return message.data().isMissingNode();
+        }
+
+        /** Returns the delayed message with an id. */
+        @ApiStatus.Internal
+        public static Optional<Message> find(List<Due> timers, String id) {
+            return timers.stream()
+                    .map(Due::message)
+                    .filter(Objects::nonNull)
+                    .filter(message -> message.id().equals(id))
+                    .findFirst();
+        }
+    }
 
     /** A run that waits for a message. A wait that an earlier version stored has no address until its shard starts. */
     record Waiting(

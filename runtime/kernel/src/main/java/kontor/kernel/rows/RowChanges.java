@@ -257,7 +257,7 @@ public final class RowChanges<X extends Exception> {
             changed.put(step.index(), step.ended(answered.outcome(), answered.at()));
             var run = run(answered.run());
             if (RunLifecycle.allows(run.state(), Input.ANSWER)) {
-                move(run.in(RunLifecycle.next(run.state(), Input.ANSWER)));
+                move(run.until(RunLifecycle.next(run.state(), Input.ANSWER), answered.at()));
             }
         }
     }

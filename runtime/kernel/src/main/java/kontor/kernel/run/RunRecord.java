@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param fingerprint the fingerprint of the rule's code that it follows
  * @param startedAt when it was accepted
  * @param endedAt when it ended
- * @param wakeAt when its timer is due
+ * @param wakeAt when its timer is due. A running run has none, except that it keeps the time of its waking until it has its turn again
  * @param error its last error, until it gets past the place of that error
  * @param result the body's return value
  * @param operations the manual operations on it, oldest first
@@ -227,6 +227,18 @@ public record RunRecord(
     /** Returns a copy that follows other code. */
     public RunRecord following(RunRelease release, String fingerprint) {
         return copy(state, attempts, fingerprint, endedAt, wakeAt, error, result, operations, release);
+    }
+
+    /** Whether the run has given up its turn, and has not got it back, although it is awake. */
+    @ApiStatus.Internal
+    public boolean lacksTurn() {
+        return state == RunState.BLOCKED || (state == RunState.RUNNING && wakeAt != null);
+    }
+
+    /** Returns when its timer is due; null if it has none. */
+    @ApiStatus.Internal
+    public @Nullable Instant timerAt() {
+        return state == RunState.RUNNING ? null : wakeAt;
     }
 
     /** Whether an id is the run's subject or its row. */

@@ -9,6 +9,7 @@ import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
+import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
@@ -144,6 +145,7 @@ final class Attempts {
                     runs.suspendAs(loaded, Input.WAIT, null, out);
                 } else {
                     // The answer has overtaken the suspension.
+                    runs.moved(loaded, loaded.run.until(RunState.RUNNING, now), null, out);
                     reads.answered(run);
                 }
             }

@@ -65,7 +65,7 @@ final class Backlog {
         sinceNudge++;
         var due = waiting.remove();
         if (due.run() != null) {
-            begun.add(due.run());
+            begin(due.run());
         }
         return due;
     }
@@ -80,6 +80,11 @@ final class Backlog {
 
     boolean hasBegun(String run) {
         return !begun.isEmpty() && begun.contains(run);
+    }
+
+    /** Gives a place to something that is being read. */
+    void begin(String key) {
+        begun.add(key);
     }
 
     /** Notes that a run has been read. */

@@ -73,7 +73,7 @@ final class Outbox {
         if (due != null && due.isAfter(now)) {
             var message = PendingMessages.delayed(context.model(), send.message());
             out.event(new ShardEvent.Delayed(message, due));
-            out.effect(new Effect.Timer(new Due(due, null, message)));
+            out.effect(new Effect.Timer(new Due(due, null, Due.outline(message))));
             return;
         }
         route(send.message(), send.local(), now, out);
@@ -88,7 +88,7 @@ final class Outbox {
     }
 
     void recoverDelayed(DelayedMessage delayed, Out out) {
-        out.effect(new Effect.Timer(new Due(delayed.due(), null, delayed.message())));
+        out.effect(new Effect.Timer(new Due(delayed.due(), null, Due.outline(delayed.message()))));
     }
 
     /** Notes that a delayed message is due. Returns false if that was already noted. */
@@ -96,9 +96,13 @@ final class Outbox {
         return undelayed.get(message.id()) == null && backlogged.add(message.id());
     }
 
+    void noteSent(Message delayed) {
+        backlogged.remove(delayed.id());
+        undelayed.add(delayed.id(), "");
+    }
+
     void undelay(Message message, Instant now, Out out) {
-        backlogged.remove(message.id());
-        undelayed.add(message.id(), "");
+        noteSent(message);
         out.event(new ShardEvent.Undelayed(message.id()));
         route(PendingMessages.due(context.model(), message), message.subject().equals(message.id()), now, out);
     }

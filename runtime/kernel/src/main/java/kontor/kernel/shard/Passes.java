@@ -76,7 +76,7 @@ final class Passes {
     }
 
     /** Whether a run may execute now. If not, it is queued, and is read again when it may. */
-    boolean admits(LoadedRun loaded, boolean isNew, Instant now, Out out) {
+    boolean admits(LoadedRun loaded, boolean isNew, boolean lacksMemory, Instant now, Out out) {
         var pass = passes.of(loaded.run.id());
         var rule = context.model().rule(loaded.run.rule());
         var status = pass == null ? Status.SUSPENDED : pass.status();
@@ -94,7 +94,7 @@ final class Passes {
         if (pass.status() != Status.ADMITTED) {
             return false;
         }
-        if (context.holds(loaded.run.rule())) {
+        if (lacksMemory || context.holds(loaded.run.rule())) {
             // Its permits stay unused. A throttle would otherwise give out more, and all those runs would start
             // together.
             passes.due(pass, out);

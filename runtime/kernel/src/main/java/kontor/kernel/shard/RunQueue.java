@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -66,8 +67,13 @@ final class RunQueue {
         return switch (place.need) {
             case NOTHING -> true;
             case MEMORY -> hasMemory(place.lane);
+            case MEMORY_TO_ANSWER -> place.lane.rule.answering == 0 || hasMemory(place.lane.rule);
             case MEMORY_AND_PACE -> hasMemory(place.lane) && keepsPace(place.lane, line);
         };
+    }
+
+    boolean hasMemory(String rule) {
+        return hasMemory(turns.rule(context.model().firstNameOf(rule)));
     }
 
     // Each shard executes one run of each rule in any case, because nothing tells it when another shard frees memory.
@@ -197,16 +203,17 @@ final class RunQueue {
     /** After each command: reads the ready runs that have room. */
     void proceed(Out out) {
         if (!lines.isEmpty()) {
-            new LinkedHashMap<>(lines).forEach((key, line) -> {
-                if (!context.holds(key.rule())) {
+            for (var key : List.copyOf(lines.keySet())) {
+                if (!context.holds(key.rule()) && lines.get(key) instanceof Line line) {
                     serve(key, line, out);
                 }
-            });
+            }
         }
     }
 
     private void serve(LineKey key, Line line, Out out) {
-        if (key.need() == Need.MEMORY_AND_PACE && line.lanes.size() > window) {
+        if (key.need() == Need.MEMORY_AND_PACE
+                && line.lanes.size() + line.lanes.firstEntry().getValue().size() > window + 1) {
             noteFlood(key.rule());
         }
         for (var place = next(line); place != null; place = next(line)) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import kontor.kernel.flow.FlowControl;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -122,6 +121,23 @@ final class Runs {
         suspendAs(new LoadedRun(run, message, List.of(), LoadedRun.Start.FIRST), Input.WAIT, null, out);
     }
 
+    /** Returns the record of a run that continues. It tells a recovery if the run had given up its turn, and another has it. */
+    RunRecord marked(RunRecord stored, RunRecord run, Instant now) {
+        var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : now;
+        return run.until(
+                RunState.RUNNING, since != null && !table.has(run.id()) && isBehindAnother(run) ? since : null);
+    }
+
+    private boolean isBehindAnother(RunRecord run) {
+        return turns.find(run.id()) instanceof Place place
+                ? !place.hasTurn()
+                : laneOf(run) instanceof Lane lane && !lane.order.isEmpty();
+    }
+
+    private @Nullable Lane laneOf(RunRecord run) {
+        return turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject());
+    }
+
     /** Loads a run into memory. It starts when its turn comes. */
     void enter(LoadedRun loaded, Instant now, Out out) {
         enter(loaded, false, now, out);
@@ -136,10 +152,10 @@ final class Runs {
         // A run that kept its turn before its rule had gates passes none: runs with permits may be waiting for it.
         var gated = (hasPass || (passes.controls(loaded.run, rule) && (place == null || !place.isPastGates)))
                 && !EachPage.isBranch(loaded.message);
-        var takesTurns = rule != null && !rule.options().parallel() && loaded.run.row() == null;
+        var takesTurns = takesTurns(loaded.run, rule);
         var waitsForGates =
                 gated && !hasPass && takesTurns && (place == null ? anyBeforeGates(loaded.run) : !place.hasTurn());
-        if (gated && !waitsForGates && !passes.admits(loaded, isFirst, now, out)) {
+        if (gated && !waitsForGates && !passes.admits(loaded, isFirst, lacksMemory(loaded.run), now, out)) {
             forget(loaded.run.id(), out);
             suspendAs(loaded, Input.WAIT, null, out);
             passes.queued(loaded, now, out);
@@ -154,15 +170,40 @@ final class Runs {
         seat(loaded, place, rule, waitsForGates, out);
     }
 
+    private static boolean takesTurns(RunRecord run, @Nullable RuleModel rule) {
+        return rule != null && !rule.options().parallel() && run.row() == null;
+    }
+
+    // A throttled run starts as soon as it has used its permit, so it waits for memory before that.
+    private boolean lacksMemory(RunRecord run) {
+        return !queue.hasMemory(run.rule())
+                && isThrottled(context.model().rule(run.rule()))
+                && !(turns.find(run.id()) instanceof Place place && place.stage == Stage.GRANTED);
+    }
+
+    /** Leaves an admitted run in the store, with its permits unused, if it lacks memory. */
+    boolean waitsForMemory(RunRecord run) {
+        if (!lacksMemory(run)) {
+            return false;
+        }
+        queue.store(
+                turns.find(run.id()) instanceof Place place
+                        ? place
+                        : join(
+                                run.id(),
+                                run.rule(),
+                                run.subject(),
+                                takesTurns(run, context.model().ruleOf(run))));
+        return true;
+    }
+
     private Place join(String run, String rule, String subject, boolean takesTurns) {
         return turns.join(run, context.model().firstNameOf(rule), subject, takesTurns);
     }
 
     // They were queued before their rule had gates, and must reach these first.
     private boolean anyBeforeGates(RunRecord run) {
-        return turns.queued() > 0
-                && turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject()) instanceof Lane lane
-                && lane.beforeGates > 0;
+        return turns.queued() > 0 && laneOf(run) instanceof Lane lane && lane.beforeGates > 0;
     }
 
     /** Starts a run, or lets it wait in memory or in the store. */
@@ -191,14 +232,23 @@ final class Runs {
         }
     }
 
+    private static boolean isThrottled(@Nullable RuleModel rule) {
+        return rule != null && rule.flow().limits().stream().anyMatch(limit -> limit.period() != null);
+    }
+
     private Need need(LoadedRun loaded, @Nullable RuleModel rule, boolean wasPaced) {
-        var limits = rule != null && table.has(loaded.run.id()) ? rule.flow().limits() : List.<FlowControl.Limit>of();
-        if (loaded.message.replyTo() != null
-                || (!limits.isEmpty() && limits.stream().anyMatch(limit -> limit.period() != null))) {
+        var isLimited = rule != null
+                && table.has(loaded.run.id())
+                && !rule.flow().limits().isEmpty();
+        if (isLimited && isThrottled(rule)) {
             return Need.NOTHING;
         }
+        if (loaded.message.replyTo() != null) {
+            var cause = loaded.message.cause();
+            return cause != null && loaded.run.rule().equals(cause.rule()) ? Need.NOTHING : Need.MEMORY_TO_ANSWER;
+        }
         var isWoken = timers.hasBegun(loaded.run.id()) || answers.hasBegun(loaded.run.id());
-        return limits.isEmpty() && (wasPaced || isWoken || queue.isOfFlood(loaded.message))
+        return !isLimited && (wasPaced || isWoken || queue.isOfFlood(loaded.message))
                 ? Need.MEMORY_AND_PACE
                 : Need.MEMORY;
     }
@@ -211,6 +261,9 @@ final class Runs {
             return;
         }
         queue.move(place, Stage.EXECUTING);
+        if (loaded.run.lacksTurn()) {
+            moved(loaded, loaded.run.in(RunState.RUNNING), null, out);
+        }
         if (coordinator.holds(loaded.run.id())) {
             behindCommit.add(loaded.run.id());
             return;
@@ -248,8 +301,8 @@ final class Runs {
 
     /** Sets a run's timer, if it has a time to wake. */
     static void timer(RunRecord run, Out out) {
-        if (run.wakeAt() != null) {
-            out.effect(new Effect.Timer(new Due(run.wakeAt(), run.id(), null)));
+        if (run.timerAt() instanceof Instant at) {
+            out.effect(new Effect.Timer(new Due(at, run.id(), null)));
         }
     }
 
@@ -343,7 +396,12 @@ final class Runs {
      */
     void compensate(LoadedRun loaded, Refused error, Instant now, Out out) {
         var id = loaded.run.id();
-        moved(loaded, loaded.run.starting(1, loaded.run.fingerprint()).withError(error), null, out);
+        var next = loaded.run.starting(1, loaded.run.fingerprint()).withError(error);
+        moved(
+                loaded,
+                turns.find(id) == null || loaded.run.lacksTurn() ? next.until(RunState.RUNNING, now) : next,
+                null,
+                out);
         blocked.remove(id);
         var pass = table.of(id);
         if (isLoaded(id) || isQueued(id)) {
@@ -388,16 +446,8 @@ final class Runs {
         return rule != null && rule.options().inOrder() && run.row() == null && !table.has(run.id());
     }
 
-    /** Restores, after a crash, the turn of a run that waits for a retry. */
-    void restoreTurn(RunRecord run) {
-        if (isInOrder(run)) {
-            join(run.id(), run.rule(), run.subject(), true).isPastGates = true;
-        }
-    }
-
-    /** Restores, after a crash, the place of a run that has not been read. */
-    void restore(ListedRun run) {
-        var rule = context.model().rule(run.rule());
+    /** Restores, after a crash, the place of a run that stays in the store. */
+    void restore(ListedRun run, @Nullable RuleModel rule) {
         // If only its own release has the rule, its options are unknown, and keeping the order is the safe choice.
         if (run.state() == RunState.RUNNING || run.state() == RunState.BLOCKED) {
             var place = join(

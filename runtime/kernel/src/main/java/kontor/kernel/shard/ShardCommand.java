@@ -104,6 +104,10 @@ public sealed interface ShardCommand {
     /** The run that {@link Effect.Load} asked for is {@code missing}, or the store has failed. */
     record NotLoaded(String run, boolean missing) implements ShardCommand {}
 
+    /** A delayed message, for an {@link Effect.Load} with its key; null if the store has none. */
+    @ApiStatus.Internal
+    record DelayedRead(String key, @Nullable Message message) implements ShardCommand {}
+
     /** The runs of a page, for an {@link Effect.Load} with the page's key. */
     @ApiStatus.Internal
     record RunsOfPage(String key, List<String> runs) implements ShardCommand {}

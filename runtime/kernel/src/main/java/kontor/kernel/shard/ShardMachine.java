@@ -48,6 +48,7 @@ public final class ShardMachine {
     private final RunWaiters waiters;
     private final OpenPages pages;
     private final Outbox outbox;
+    private final DelayedMessages delayed;
     private final Participants participants;
     private final Coordinator coordinator;
     private final Gates gates;
@@ -119,6 +120,7 @@ public final class ShardMachine {
         pages = new OpenPages();
         outbox = new Outbox(context, this::receive, snapshot);
 
+        delayed = new DelayedMessages(settings.shard(), outbox, reads, timers);
         participants = new Participants(context, outbox);
         coordinator = new Coordinator(context, outbox);
         var admitted = new AdmittedRuns(reads);
@@ -177,30 +179,40 @@ public final class ShardMachine {
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> context.clock().observe(waiting.since()));
-        for (var run : snapshot.active()) {
-            context.clock().observe(run.message().accepted());
-            suspended.recover(run, now, out);
-            out.boundary();
-        }
         var timeouts = new HashMap<String, @Nullable Instant>();
-        for (var run : snapshot.listed()) {
-            context.clock().observe(run.startedAt());
-            suspended.recover(run, out);
-            if (run.wakeAt() != null) {
-                timeouts.put(run.id(), run.wakeAt());
-            }
-        }
+        // However old they are, the runs that had given up their turn queue behind the one that has it.
+        recoverRuns(snapshot, false, timeouts, now, out);
+        recoverRuns(snapshot, true, timeouts, now, out);
         snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
         snapshot.pending().forEach(message -> inbox.recover(message, now, out));
-        snapshot.delayed().forEach(delayed -> outbox.recoverDelayed(delayed, out));
+        snapshot.delayed().forEach(message -> outbox.recoverDelayed(message, out));
         outbox.resend(out);
         each.recover(snapshot.each(), Moment.of(now), out);
 
-        snapshot.active()
-                .forEach(active -> timeouts.put(active.run().id(), active.run().wakeAt()));
         snapshot.waiting().forEach(waiting -> recover(waiting, timeouts.get(waiting.run()), out));
         ticks.recover(now, out);
         beginDue(now, out);
+    }
+
+    private void recoverRuns(
+            ShardSnapshot snapshot, boolean lackTurn, Map<String, @Nullable Instant> timeouts, Instant now, Out out) {
+        for (var active : snapshot.active()) {
+            if (active.run().lacksTurn() == lackTurn) {
+                context.clock().observe(active.message().accepted());
+                suspended.recover(active, now, out);
+                timeouts.put(active.run().id(), active.run().timerAt());
+                out.boundary();
+            }
+        }
+        for (var run : snapshot.listed()) {
+            if (run.lacksTurn() == lackTurn) {
+                context.clock().observe(run.startedAt());
+                suspended.recover(run, out);
+                if (run.wakeAt() != null) {
+                    timeouts.put(run.id(), run.wakeAt());
+                }
+            }
+        }
     }
 
     // The search follows the write of the address, so it finds the messages that could not find the wait before.
@@ -271,6 +283,7 @@ public final class ShardMachine {
             case ShardCommand.Woken(var due) -> woken(due);
             case ShardCommand.Loaded(var run) -> loaded(run, now, out);
             case ShardCommand.NotLoaded(var run, var missing) -> notLoaded(run, missing, now, out);
+            case ShardCommand.DelayedRead(var key, var message) -> delayed.read(key, message, now, out);
             case ShardCommand.RunsOfPage(var key, var ids) -> visits.read(key, ids, Moment.of(now), out);
             case ShardCommand.PageRead(var parent, var step, var ids) ->
                 each.read(parent, step, ids, Moment.of(now), out);
@@ -337,8 +350,7 @@ public final class ShardMachine {
                         && message.cause().rule() instanceof String rule) {
                     queue.noteFlood(rule);
                 }
-                outbox.undelay(message, now, out);
-                out.boundary();
+                delayed.send(due.at(), message, now, out);
             } else if (due.run() instanceof String run) {
                 if (runs.isLoaded(run)) {
                     backlog.finished(run);

@@ -25,8 +25,11 @@ public final class ShardQueries {
         this.store = store;
     }
 
-    /** Reads a suspended run, or the runs of a page. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
+    /** Reads a suspended run, a delayed message or the runs of a page. A failure is to be reported as {@link ShardCommand.NotLoaded}. */
     public CompletionStage<ShardCommand> load(String run) {
+        if (run.startsWith(DelayedMessages.KEY)) {
+            return DelayedMessages.load(store, run);
+        }
         if (run.startsWith(PageVisits.KEY)) {
             return store.message(Message.RUNS, run.substring(PageVisits.KEY.length()))
                     .thenApply(found -> new ShardCommand.RunsOfPage(

@@ -114,7 +114,8 @@ public record ShardSnapshot(
             RunState state,
             Instant startedAt,
             @Nullable Instant wakeAt,
-            boolean isCancelling) {
+            boolean isCancelling,
+            boolean lacksTurn) {
         /** Drops the rest of a record, whose error alone may have kilobytes. */
         public static ListedRun of(RunRecord run) {
             return new ListedRun(
@@ -124,8 +125,9 @@ public record ShardSnapshot(
                     run.row() != null,
                     run.state(),
                     run.startedAt(),
-                    run.wakeAt(),
-                    run.isCancelling());
+                    run.timerAt(),
+                    run.isCancelling(),
+                    run.lacksTurn());
         }
     }
 

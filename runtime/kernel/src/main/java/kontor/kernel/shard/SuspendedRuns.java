@@ -72,7 +72,7 @@ final class SuspendedRuns {
             }
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.state() == RunState.RETRYING) {
-                runs.restoreTurn(run);
+                runs.restore(ListedRun.of(run), context.model().ruleOf(run));
             }
             Runs.timer(run, out);
         }
@@ -80,7 +80,7 @@ final class SuspendedRuns {
 
     /** Recovers a run without reading it. */
     void recover(ListedRun run, Out out) {
-        runs.restore(run);
+        runs.restore(run, context.model().rule(run.rule()));
         if (run.isCancelling()) {
             reads.answered(run.id());
         }
@@ -107,10 +107,11 @@ final class SuspendedRuns {
             runs.forget(run.id(), out);
             return;
         }
-        if (!run.equals(active.run())) {
-            out.event(new ShardEvent.Moved(run));
+        var entering = runs.marked(active.run(), run, now);
+        if (!entering.equals(active.run())) {
+            out.event(new ShardEvent.Moved(entering));
         }
-        runs.enter(new LoadedRun(run, active.message(), active.steps(), start), now, out);
+        runs.enter(new LoadedRun(entering, active.message(), active.steps(), start), now, out);
     }
 
     /** Starts another attempt. */
@@ -161,6 +162,9 @@ final class SuspendedRuns {
         var run = active.run();
         var pass = table.of(run.id());
         if (pass != null && pass.status() == Status.ADMITTED) {
+            if (runs.waitsForMemory(run)) {
+                return true;
+            }
             resume(
                     active,
                     run.starting(run.attempts(), run.fingerprint()),

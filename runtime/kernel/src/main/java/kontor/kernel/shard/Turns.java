@@ -40,9 +40,11 @@ final class Turns {
 
     /** What a run needs in order to execute, besides its turn. */
     enum Need {
-        /** Another run waits for its answer, or a throttle has chosen its time. */
+        /** A run of its own rule waits for its answer, or a throttle has chosen its time. */
         NOTHING,
         MEMORY,
+        /** Another run waits for its answer, and the runs that fill its rule's memory may be waiting for that one. */
+        MEMORY_TO_ANSWER,
         /** It has woken, perhaps with many others, or such a flood has caused it. */
         MEMORY_AND_PACE
     }
@@ -56,6 +58,7 @@ final class Turns {
         int active;
         int paced;
         int pacedLanes;
+        int answering;
 
         private OfRule(String name, RunMemory memory) {
             this.name = name;
@@ -204,6 +207,7 @@ final class Turns {
         lane.activeBytes += bytes;
         lane.rule.active += sign;
         lane.rule.loaded.add(bytes);
+        lane.rule.answering += place.need == Need.MEMORY_TO_ANSWER ? sign : 0;
         if (place.need == Need.MEMORY_AND_PACE) {
             lane.rule.pacedLanes += Integer.signum(lane.paced + sign) - Integer.signum(lane.paced);
             lane.paced += sign;

@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import static kontor.sdk.Do.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -10,17 +11,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
+import kontor.kernel.message.Message;
 import kontor.kernel.message.Wire;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.words.$;
 import kontor.kernel.words.Warehouse;
 import kontor.sdk.Business;
+import kontor.sdk.Rate;
 import kontor.sdk.Rule;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -48,6 +54,10 @@ class RunQueueTest {
         }
     }
 
+    static final class Throttled implements Business {
+        final Rule sync = on($.Item.seen, seen -> {}).throttle(new Rate(1_000, Duration.ofSeconds(1)));
+    }
+
     static final class Two implements Business {
         final Rule slow = on($.Item.seen, seen -> {}).when(seen -> !seen.item().equals("other"));
         final Rule quick = on($.Item.seen, seen -> {}).when(seen -> seen.item().equals("other"));
@@ -55,6 +65,7 @@ class RunQueueTest {
 
     private final RunMemory memory = new RunMemory(8 << 20, 2 << 20);
     private ShardHarness shard = start(Plain.Shop.class);
+    private Message.@Nullable ReplyTo replyTo;
     private int sent;
     private int finished;
 
@@ -75,7 +86,7 @@ class RunQueueTest {
     }
 
     private Result send(String subject) {
-        var message = ShardHarness.seen("m" + sent++, subject);
+        var message = ShardHarness.message("m" + sent++, "Item.seen", subject, replyTo);
         shard.submit(
                 message.as(message.type(), Json.object().put("item", subject).put("lines", "x".repeat(10_000))));
         return shard.effects(Effect.Submitted.class).getFirst().results().getFirst();
@@ -178,6 +189,64 @@ class RunQueueTest {
 
         assertThat(lastStarted()).isEqualTo("other");
         workOff(50);
+    }
+
+    @Test
+    void throttledRunsWaitForMemoryWithTheirPermits() {
+        shard = start(Throttled.class);
+        send(300, i -> "order" + i);
+
+        workOff(50);
+    }
+
+    @Test
+    void commandsThatRunsWaitForCountTowardsTheMemoryOfTheirRule() {
+        replyTo = new Message.ReplyTo(1, "asker", 0, List.of());
+        send(300, i -> "order" + i);
+
+        workOff(50);
+    }
+
+    @Test
+    void aLargeDelayedMessageIsReadWhenItIsDueAndNotOvertaken() {
+        send("order");
+        var run = shard.runs().getFirst();
+        var small = ShardHarness.seen("small", "a");
+        var large = ShardHarness.seen("large", "a")
+                .as(small.type(), shard.stored(run).message().data());
+        shard.records(
+                run,
+                new Progress(
+                        List.of(),
+                        Stream.of(large, small)
+                                .map(one -> new RunHost.Outgoing(one, false, shard.now.plusSeconds(1)))
+                                .toList()));
+        var timers = shard.effects(Effect.Timer.class);
+        assertThat(timers.toString()).hasSizeLessThan(2_000);
+
+        shard.tell(new ShardCommand.Woken(timers.getFirst().due()));
+        var read = shard.effects(Effect.Load.class).getFirst();
+        shard.tell(new ShardCommand.Woken(timers.getLast().due()));
+        shard.tell(new ShardCommand.NotLoaded(read.run(), false));
+        shard.tell(new ShardCommand.Nudge());
+        assertThat(shard.effects(Effect.Load.class)).containsExactly(read);
+        shard.tell(new ShardCommand.DelayedRead(read.run(), large));
+
+        assertThat(shard.events(ShardEvent.Accepted.class))
+                .extracting(one -> one.message().data())
+                .containsExactly(large.data(), small.data());
+    }
+
+    @Test
+    void aRestartGivesTheTurnToTheRunThatHadItAlthoughAnOlderOneHasWoken() {
+        send(2, _ -> "tenant");
+        shard.suspends(shard.runs().getFirst(), ShardHarness.step(0, "sleep"), new Suspension.Sleep(shard.now));
+        shard.wakes(shard.runs().getFirst());
+
+        shard.restart(snapshot -> machine(Plain.Shop.class, snapshot));
+
+        workOff(2);
+        assertThat(shard.started()).isEqualTo(shard.runs().reversed());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.ShardRows;
+import kontor.kernel.message.Message;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
@@ -34,8 +35,18 @@ record EmbeddedShardRows(ReaderPool readers, LogWriter writer) implements ShardR
     }
 
     @Override
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return readers.read(db -> ShardQueries.timers(db, shard, after, until, Due::outline));
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return readers.readById(id, db -> ShardQueries.delayed(db, shard, id));
+    }
+
+    @Override
     public CompletionStage<List<Due>> timers(int shard, Instant after, Instant until) {
-        return readers.read(db -> ShardQueries.timers(db, shard, after, until));
+        return readers.read(db -> ShardQueries.timers(db, shard, after, until, message -> message));
     }
 
     @Override

@@ -28,6 +28,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Erasure;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -276,6 +277,16 @@ public final class PersonalStore extends ForwardingStore {
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
         return one(inner.parked(run, lastStep), Unsealer::active);
+    }
+
+    @Override
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return list(inner.outlines(shard, after, until), Unsealer::due);
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return one(inner.delayed(shard, due, id), Unsealer::message);
     }
 
     @Override

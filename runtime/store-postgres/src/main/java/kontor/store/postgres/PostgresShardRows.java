@@ -12,16 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import kontor.kernel.backend.OldMessages;
 import kontor.kernel.backend.PageCounts;
 import kontor.kernel.backend.ShardRows;
 import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.message.Envelope;
+import kontor.kernel.message.Message;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.DelayedMessage;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.shard.ShardSnapshot.OpenPage;
 import kontor.kernel.shard.ShardSnapshot.Outgoing;
@@ -75,10 +78,16 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
                 shard));
         slots.addAll(session.query(
                 SLOTS + "shard = ? AND (kind IN ('EACH', 'FLOW', 'SCHEDULE', 'WAIT') OR due <= ?)" + IN_ORDER,
-                SlotKey::slot,
+                row -> outline(SlotKey.slot(row)),
                 shard,
                 Times.of(horizon)));
         return slots;
+    }
+
+    private static Slot outline(Slot slot) {
+        return slot instanceof Slot.Delayed(var one)
+                ? new Slot.Delayed(new DelayedMessage(Due.outline(one.message()), one.due()))
+                : slot;
     }
 
     private static List<OpenPage> pages(Session session, int shard) throws SQLException {
@@ -104,7 +113,24 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
     }
 
     @Override
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return timers(shard, after, until, Due::outline);
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return reads.plain(session ->
+                SlotKey.read(session, Set.of(new SlotKey(shard, SlotKey.Kind.DELAYED, id, 0))).values().stream()
+                        .map(slot -> ((Slot.Delayed) slot).delayed().message())
+                        .findFirst());
+    }
+
+    @Override
     public CompletionStage<List<Due>> timers(int shard, Instant after, Instant until) {
+        return timers(shard, after, until, message -> message);
+    }
+
+    private CompletionStage<List<Due>> timers(int shard, Instant after, Instant until, UnaryOperator<Message> kept) {
         var range =
                 new Sql(" WHERE shard = ? AND due > ? AND due <= ?", List.of(shard, Times.of(after), Times.of(until)));
         return reads.plain(session -> session.indexed(
@@ -114,16 +140,18 @@ record PostgresShardRows(Reads reads, Epochs epochs) implements ShardRows {
                         " UNION ALL SELECT due, NULL, body, position FROM {schema}.slot",
                         range,
                         IN_ORDER),
-                PostgresShardRows::timer));
+                row -> timer(row, kept)));
     }
 
-    private static Due timer(ResultSet row) throws SQLException {
+    private static Due timer(ResultSet row, UnaryOperator<Message> kept) throws SQLException {
         var at = Times.instant(row.getBigDecimal(1));
         return row.getString(2) == null
                 ? new Due(
                         at,
                         null,
-                        Bodies.read(row, 3, Slot.Delayed.class).delayed().message())
+                        kept.apply(Bodies.read(row, 3, Slot.Delayed.class)
+                                .delayed()
+                                .message()))
                 : new Due(at, Session.text(row, 2), null);
     }
 

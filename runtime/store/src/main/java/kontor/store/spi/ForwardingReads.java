@@ -14,6 +14,7 @@ import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Sought;
 import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Due;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -47,6 +48,16 @@ public abstract class ForwardingReads extends StoreLayer {
     @Override
     public CompletionStage<Optional<ActiveRun>> parked(String run, int lastStep) {
         return inner.parked(run, lastStep);
+    }
+
+    @Override
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return inner.outlines(shard, after, until);
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return inner.delayed(shard, due, id);
     }
 
     @Override

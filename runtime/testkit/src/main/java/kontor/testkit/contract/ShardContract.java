@@ -229,7 +229,7 @@ public interface ShardContract extends StoreUnderTest {
         var active = shard().active();
         assertThat(active).hasSize(1);
         assertThat(active.getFirst().run().state()).isEqualTo(RunState.RUNNING);
-        assertThat(active.getFirst().run().wakeAt()).isNull();
+        assertThat(active.getFirst().run().timerAt()).isNull();
         assertThat(active.getFirst().steps().getFirst().outcome()).isEqualTo(first);
         assertThat(active.getFirst().steps().getFirst().endedAt()).isEqualTo(at(7));
     }
@@ -318,6 +318,24 @@ public interface ShardContract extends StoreUnderTest {
         record(3, 1, new ShardEvent.Taken(1, 5), new ShardEvent.Taken(2, 1));
         record(3, 2, new ShardEvent.Taken(1, 4));
         assertThat(shard().taken()).isEqualTo(Map.of(1, 5L, 2, 1L));
+    }
+
+    @Test
+    default void aLargeDelayedMessageIsReadWholeFromItsOutline() {
+        var small = message("large", "x", 1);
+        var large = small.as(small.type(), Json.object().put("text", "x".repeat(5_000)));
+        var due = at(10).plusNanos(123_456_789);
+        record(3, 1, new ShardEvent.Delayed(large, due));
+        assertThat(got(store().delayed(3, due, "large"))).contains(large);
+        assertThat(got(store().due(3, at(0), at(3000)))).containsExactly(new Due(due, null, large));
+        assertThat(got(store().outlines(3, at(0), at(3000))))
+                .singleElement()
+                .isIn(new Due(due, null, large), new Due(due, null, Due.outline(large)));
+        assertThat(shard().delayed())
+                .singleElement()
+                .isIn(new DelayedMessage(large, due), new DelayedMessage(Due.outline(large), due));
+        record(3, 2, new ShardEvent.Undelayed("large"));
+        assertThat(got(store().delayed(3, due, "large"))).isEmpty();
     }
 
     @Test

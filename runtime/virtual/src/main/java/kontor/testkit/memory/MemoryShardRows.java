@@ -13,6 +13,8 @@ import kontor.kernel.backend.Pruning.RunEnd;
 import kontor.kernel.backend.Recovery;
 import kontor.kernel.backend.ScannedShards;
 import kontor.kernel.backend.ShardRows.StoredShard;
+import kontor.kernel.backend.Slot;
+import kontor.kernel.message.Message;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.kernel.shard.ShardSnapshot.ListedRun;
@@ -61,6 +63,12 @@ final class MemoryShardRows extends ScannedShards {
     @Override
     public CompletionStage<Optional<ActiveRun>> run(String id, int lastStep) {
         return tables.now(() -> Optional.ofNullable(tables.runs.get(id)).map(row -> row.active(lastStep)));
+    }
+
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return tables.now(() -> Optional.ofNullable(tables.slots.get(shard, Slot.Delayed.class, id))
+                .map(slot -> slot.delayed().message()));
     }
 
     @Override

@@ -288,7 +288,7 @@ final class VirtualShard implements ShardDriver.Host {
             var from = horizon;
             horizon = horizon.plus(ahead);
             lookAhead(ahead);
-            context.join(context.store.due(number, from, horizon)).forEach(this::timer);
+            context.join(context.store.outlines(number, from, horizon)).forEach(this::timer);
         });
     }
 

@@ -187,7 +187,7 @@ final class RunViews {
                 run.attempts(),
                 run.startedAt(),
                 time(run.endedAt()),
-                time(run.wakeAt()),
+                time(run.timerAt()),
                 run.row() == null ? null : EachPage.parentOf(run),
                 error(run.error(), missing),
                 filter.seesResult(run) ? run.result() : null,

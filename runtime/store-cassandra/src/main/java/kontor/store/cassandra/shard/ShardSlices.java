@@ -3,6 +3,7 @@ package kontor.store.cassandra.shard;
 import com.datastax.oss.driver.api.core.cql.Row;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.KeyRange;
@@ -64,6 +65,19 @@ public final class ShardSlices {
                         new KeyRange.Words("kind", List.of(DuePlans.OF_MESSAGE, DuePlans.OF_RUN)),
                         KeyRange.texts("id"))
                 .all();
+    }
+
+    /** Reads the timer of one delayed message. */
+    public static CompletionStage<Optional<Row>> delayed(Cql cql, String columns, int shard, Instant due, String id) {
+        return cql.first(
+                "SELECT " + columns + " FROM " + ShardTables.DUE
+                        + " WHERE shard = ? AND bucket = ? AND second = ? AND nano = ? AND kind = ? AND id = ?",
+                shard,
+                ShardTables.dueBucket(due),
+                due.getEpochSecond(),
+                due.getNano(),
+                DuePlans.OF_MESSAGE,
+                id);
     }
 
     /** Selects the positions and types of a partition's messages between two positions, both included. */

@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kontor.kernel.backend.ShardRows.StoredShard;
 import kontor.kernel.backend.Slot;
+import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.rows.StoredSchedule;
 import kontor.kernel.run.RunState;
@@ -88,8 +90,8 @@ public final class ShardQueries {
                 shard));
         slots.addAll(db.list(
                 "SELECT message, due FROM k_delayed WHERE shard = ? AND due <= ? ORDER BY due, row",
-                row -> new Slot.Delayed(
-                        new DelayedMessage(JsonColumns.message(row.getString(1)), TimeColumns.readRequired(row, 2))),
+                row -> new Slot.Delayed(new DelayedMessage(
+                        Due.outline(JsonColumns.message(row.getString(1))), TimeColumns.readRequired(row, 2))),
                 shard,
                 TimeColumns.of(horizon)));
         slots.addAll(db.list(
@@ -150,16 +152,27 @@ public final class ShardQueries {
                 shard);
     }
 
-    public static List<Due> timers(SqlConnection db, int shard, Instant after, Instant until) throws SQLException {
+    public static List<Due> timers(
+            SqlConnection db, int shard, Instant after, Instant until, UnaryOperator<Message> kept)
+            throws SQLException {
         var result = new ArrayList<>(db.list(
                 TIMERS + " AND wake > ?", ShardQueries::timer, shard, TimeColumns.of(until), TimeColumns.of(after)));
         result.addAll(db.list(
                 "SELECT message, due FROM k_delayed WHERE shard = ? AND due > ? AND due <= ?",
-                row -> new Due(TimeColumns.readRequired(row, 2), null, JsonColumns.message(row.getString(1))),
+                row -> new Due(
+                        TimeColumns.readRequired(row, 2), null, kept.apply(JsonColumns.message(row.getString(1)))),
                 shard,
                 TimeColumns.of(after),
                 TimeColumns.of(until)));
         return result;
+    }
+
+    public static Optional<Message> delayed(SqlConnection db, int shard, String id) throws SQLException {
+        return db.first(
+                "SELECT message FROM k_delayed WHERE id = ? AND shard = ?",
+                row -> JsonColumns.message(row.getString(1)),
+                id,
+                shard);
     }
 
     private static Due timer(ResultSet row) throws SQLException {

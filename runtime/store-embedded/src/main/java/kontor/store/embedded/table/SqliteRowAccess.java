@@ -218,6 +218,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public void putDelayed(Message message, Instant due) throws SQLException {
+        tables.lag.touch(message.id());
         db.update(
                 "INSERT OR REPLACE INTO k_delayed(shard, id, due, message) VALUES(?, ?, ?, ?)",
                 shard,
@@ -228,6 +229,7 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
 
     @Override
     public void deleteDelayed(String message) throws SQLException {
+        tables.lag.touch(message);
         db.update("DELETE FROM k_delayed WHERE id = ? AND shard = ?", message, shard);
     }
 

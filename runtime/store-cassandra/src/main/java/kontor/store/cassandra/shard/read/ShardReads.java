@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a shard's state for its recovery, its due timers, and the runs that wait for a message. */
 public final class ShardReads implements ShardRows {
     private static final String DUE = "second, nano, kind, id, body";
+
     private static final Comparator<Waiting> BY_RUN =
             Comparator.comparing(Waiting::run).thenComparingInt(Waiting::step);
 
@@ -116,8 +118,8 @@ public final class ShardReads implements ShardRows {
     public CompletionStage<StoredShard> read(int shard, Instant horizon) {
         return metrics.read(() -> ShardSlices.own(cql, shard)
                 .thenApply(SlotRow::of)
-                .thenCompose(own ->
-                        timers(shard, own, Instant.MIN, horizon).thenCompose(timers -> read(own, timers, horizon))));
+                .thenCompose(own -> timers(shard, own, Instant.MIN, horizon, Due::outline)
+                        .thenCompose(timers -> read(own, timers, horizon))));
     }
 
     /** Reads the rows to which a shard's own rows and its timers refer, all at once. A timer does not say why its run waits. */
@@ -175,26 +177,45 @@ public final class ShardReads implements ShardRows {
     // --- timers
 
     @Override
-    public CompletionStage<List<Due>> timers(int shard, Instant after, Instant until) {
-        return metrics.read(() -> ShardSlices.own(cql, shard, SlotKind.DUE)
-                .thenCompose(rows -> timers(shard, SlotRow.of(rows), after, until)));
+    public CompletionStage<List<Due>> outlines(int shard, Instant after, Instant until) {
+        return timers(shard, after, until, Due::outline);
     }
 
-    private CompletionStage<List<Due>> timers(int shard, List<SlotRow> own, Instant after, Instant until) {
+    @Override
+    public CompletionStage<Optional<Message>> delayed(int shard, Instant due, String id) {
+        return metrics.read(() -> ShardSlices.delayed(cql, DUE, shard, due, id)
+                .thenApply(
+                        found -> found.map(row -> due(row, message -> message).message())));
+    }
+
+    @Override
+    public CompletionStage<List<Due>> timers(int shard, Instant after, Instant until) {
+        return timers(shard, after, until, message -> message);
+    }
+
+    private CompletionStage<List<Due>> timers(int shard, Instant after, Instant until, UnaryOperator<Message> kept) {
+        return metrics.read(() -> ShardSlices.own(cql, shard, SlotKind.DUE)
+                .thenCompose(rows -> timers(shard, SlotRow.of(rows), after, until, kept)));
+    }
+
+    private CompletionStage<List<Due>> timers(
+            int shard, List<SlotRow> own, Instant after, Instant until, UnaryOperator<Message> kept) {
         var buckets = of(SlotKind.DUE, own)
                 .map(row -> Long.valueOf(row.name()))
                 .filter(bucket -> bucket >= ShardTables.dueBucket(after) && bucket <= ShardTables.dueBucket(until))
                 .toList();
         return Parallel.all(buckets, bucket -> ShardSlices.due(cql, DUE, shard, bucket, after, until))
-                .thenApply(rows ->
-                        rows.stream().flatMap(List::stream).map(ShardReads::due).toList());
+                .thenApply(rows -> rows.stream()
+                        .flatMap(List::stream)
+                        .map(row -> due(row, kept))
+                        .toList());
     }
 
-    private static Due due(Row row) {
+    private static Due due(Row row, UnaryOperator<Message> kept) {
         var at = Instant.ofEpochSecond(row.getLong("second"), row.getInt("nano"));
         return DuePlans.OF_RUN.equals(row.getString("kind"))
                 ? new Due(at, ShardTables.string(row, "id"), null)
-                : new Due(at, null, Wire.read(ShardTables.bytes(row, "body"), Message.class));
+                : new Due(at, null, kept.apply(Wire.read(ShardTables.bytes(row, "body"), Message.class)));
     }
 
     // --- across all shards
