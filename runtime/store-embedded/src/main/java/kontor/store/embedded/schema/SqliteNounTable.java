@@ -129,10 +129,15 @@ public final class SqliteNounTable {
 
     /** Returns the SQL that updates these columns of a row, and its version, head, time, deleted flag and hash. */
     public String update(List<NounColumn> changed) {
+        return updateOf(changed, " _deleted = ?,");
+    }
+
+    /** Like {@link #update}, without the deleted flag. SQLite rewrites the entries of all partial indexes whose condition names a column that is set. */
+    public String updateLive(List<NounColumn> changed) {
         // Consecutive updates mostly change the same columns.
         var last = lastUpdate;
         if (last == null || !isSame(last.columns(), changed)) {
-            last = new Update(changed, updateOf(changed));
+            last = new Update(changed, updateOf(changed, ""));
             lastUpdate = last;
         }
         return last.sql();
@@ -147,10 +152,12 @@ public final class SqliteNounTable {
         return same;
     }
 
-    private String updateOf(List<NounColumn> changed) {
+    private String updateOf(List<NounColumn> changed, String flag) {
         var sql = new StringBuilder("UPDATE ")
                 .append(relation)
-                .append(" SET _version = ?, _head = ?, _updated = ?, _deleted = ?, _hash = ?");
+                .append(" SET _version = ?, _head = ?, _updated = ?,")
+                .append(flag)
+                .append(" _hash = ?");
         names(changed).forEach(name -> sql.append(", ").append(name).append(" = ?"));
         return sql.append(" WHERE _row = ?").toString();
     }

@@ -183,12 +183,20 @@ public final class EntityTable {
             values.add(event);
         }
         values.add(TimeColumns.of(after.updatedAt()));
-        values.add(after.deleted() ? 1 : 0);
+        var staysLive =
+                !fresh && !created && !after.deleted() && !stored.before().deleted();
+        if (!staysLive) {
+            values.add(after.deleted() ? 1 : 0);
+        }
         values.add(after.hash());
         SqliteNounTable.values(columns, stored.stateIn(table.noun()), values);
         if (!fresh) {
             values.add(row);
         }
-        db.update(fresh ? table.insert() : created ? table.replace() : table.update(columns), values.toArray());
+        if (staysLive) {
+            db.update(table.updateLive(columns), values.toArray());
+        } else {
+            db.update(fresh ? table.insert() : created ? table.replace() : table.update(columns), values.toArray());
+        }
     }
 }
