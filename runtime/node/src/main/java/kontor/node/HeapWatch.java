@@ -90,10 +90,16 @@ public final class HeapWatch {
 
     private boolean isFullOfLiveObjects() {
         crossed.drainPermits();
-        if (old.isUsageThresholdExceeded()) {
+        if (isAboveThreshold()) {
             // The usage includes garbage until the old generation has been collected.
             ManagementFactory.getMemoryMXBean().gc();
         }
-        return old.isUsageThresholdExceeded();
+        return isAboveThreshold();
+    }
+
+    // The pool's own isUsageThresholdExceeded stays true after a collection, until another thread of the JVM has reset
+    // its sensor.
+    private boolean isAboveThreshold() {
+        return old.getUsage().getUsed() >= old.getUsageThreshold();
     }
 }
