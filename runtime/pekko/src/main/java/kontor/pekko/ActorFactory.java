@@ -3,6 +3,7 @@ package kontor.pekko;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityWrites;
+import kontor.kernel.shard.ShardMachine;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -56,7 +57,7 @@ final class ActorFactory {
                     var fence = node.models().fence();
                     var horizon = node.clock().instant().plus(node.settings().horizon());
                     return node.store()
-                            .shard(shard, horizon)
+                            .shard(shard, ShardMachine.reach(node.clock().instant(), horizon))
                             .thenApply(snapshot -> ShardActor.create(node, parent, epoch, fence, snapshot, horizon));
                 }));
     }

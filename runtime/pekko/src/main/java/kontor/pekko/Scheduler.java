@@ -34,7 +34,9 @@ final class Scheduler extends AbstractActorWithTimers {
     private final int shard;
     private final NodeContext node;
     private final Consumer<ShardCommand> shardActor;
-    private final PriorityQueue<Due> heap = new PriorityQueue<>(Comparator.comparing(Due::at));
+    // Timers with the same time fire in the order in which they were set, so that the messages of a run keep theirs.
+    private final PriorityQueue<Timer> heap =
+            new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparingLong(Timer::number));
     // The keys of the heap's timers: the same timer may come from both the store and the shard actor.
     private final Set<Key> known = new HashSet<>();
     // The timers of the schedules and of the gates, by the command that each sends. A later one replaces it.
@@ -43,6 +45,13 @@ final class Scheduler extends AbstractActorWithTimers {
     private final List<Due> addedDuringRead = new ArrayList<>();
     private Instant horizon;
     private boolean reading;
+    private long timers;
+
+    private record Timer(Due due, long number) {
+        Instant at() {
+            return due.at();
+        }
+    }
 
     private record Key(Instant at, @Nullable String id) {
         Key(Due due) {
@@ -95,7 +104,7 @@ final class Scheduler extends AbstractActorWithTimers {
     private void add(Due due) {
         if (due.at().isBefore(horizon)) {
             keep(due);
-            if (heap.peek() == due) {
+            if (heap.element().number() == timers) {
                 plan();
             }
         } else if (reading) {
@@ -132,7 +141,7 @@ final class Scheduler extends AbstractActorWithTimers {
     private void fireDue() {
         var now = now();
         while (!heap.isEmpty() && !heap.peek().at().isAfter(now)) {
-            var due = heap.remove();
+            var due = heap.remove().due();
             known.remove(new Key(due));
             shardActor.accept(new ShardCommand.Woken(due));
         }
@@ -174,7 +183,7 @@ final class Scheduler extends AbstractActorWithTimers {
 
     private void keep(Due due) {
         if (known.add(new Key(due))) {
-            heap.add(due);
+            heap.add(new Timer(due, ++timers));
         }
     }
 }

@@ -40,7 +40,7 @@ class TurnsAfterCrashTest {
                 send(
                         $.Tally.toggled,
                         new Hit("a", "x".repeat(i % 2 == 0 ? 5_000 : 1), i),
-                        in(hours(hit.number()).plusMillis(i + 1L)));
+                        in(hours(hit.number()).plusSeconds(1)));
             }
         });
 
@@ -57,9 +57,10 @@ class TurnsAfterCrashTest {
             stage.send("newer", $.Tally.hit, new Hit("a", "", 2));
             stage.send("answer", $.Tally.echoed, new Hit("a", "", 0));
             stage.after(minutes(2));
+            stage.send("newest", $.Tally.hit, new Hit("a", "", 3));
             stage.downFor = "end 1";
             stage.after(minutes(4));
-            stage.send("newest", $.Tally.hit, new Hit("a", "", 3));
+
             stage.downFor = null;
             stage.after(hours(1));
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides what follows an attempt: completion, a retry, or failure, which runs the compensations first. Ends and cancels runs. */
 final class RunCompletion {
     /** The longest pause of a run that keeps its turn: other runs wait for it, and that order must survive a crash. */
-    private static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
+    static final Duration MAX_IN_ORDER_PAUSE = Duration.ofMinutes(30);
 
     private static final Duration UNREACHABLE_PAUSE = Duration.ofSeconds(1);
 

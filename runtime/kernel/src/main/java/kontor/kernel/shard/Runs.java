@@ -129,13 +129,15 @@ final class Runs {
     }
 
     private boolean isBehindAnother(RunRecord run) {
-        return turns.find(run.id()) instanceof Place place
-                ? !place.hasTurn()
-                : laneOf(run) instanceof Lane lane && !lane.order.isEmpty();
+        return turns.find(run.id()) instanceof Place place ? !place.hasTurn() : isTurnTaken(run.rule(), run.subject());
     }
 
-    private @Nullable Lane laneOf(RunRecord run) {
-        return turns.rule(context.model().firstNameOf(run.rule())).lanes.get(run.subject());
+    boolean isTurnTaken(String rule, String subject) {
+        return laneOf(rule, subject) instanceof Lane lane && !lane.order.isEmpty();
+    }
+
+    private @Nullable Lane laneOf(String rule, String subject) {
+        return turns.rule(context.model().firstNameOf(rule)).lanes.get(subject);
     }
 
     /** Loads a run into memory. It starts when its turn comes. */
@@ -203,7 +205,7 @@ final class Runs {
 
     // They were queued before their rule had gates, and must reach these first.
     private boolean anyBeforeGates(RunRecord run) {
-        return turns.queued() > 0 && laneOf(run) instanceof Lane lane && lane.beforeGates > 0;
+        return turns.queued() > 0 && laneOf(run.rule(), run.subject()) instanceof Lane lane && lane.beforeGates > 0;
     }
 
     /** Starts a run, or lets it wait in memory or in the store. */

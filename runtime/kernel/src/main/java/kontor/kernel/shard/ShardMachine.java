@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.flow.GateSignal;
 import kontor.kernel.flow.Gates;
@@ -22,6 +23,7 @@ import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
 import kontor.kernel.where.WaitAddress;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -170,6 +172,13 @@ public final class ShardMachine {
         context.nameRuns(naming);
     }
 
+    /** Returns the horizon with which to read a snapshot. It reaches the retry of every run that keeps its turn. */
+    @ApiStatus.Internal
+    public static Instant reach(Instant now, Instant horizon) {
+        var least = now.plus(RunCompletion.MAX_IN_ORDER_PAUSE);
+        return horizon.isAfter(least) ? horizon : least;
+    }
+
     /** Resumes the work that was under way when the snapshot was taken. */
     public void recover(ShardSnapshot snapshot, Instant now, Out out) {
         participants.recover(snapshot.flow(), now, out);
@@ -179,10 +188,7 @@ public final class ShardMachine {
         // Pages first: one of their runs may end while it is recovered.
         snapshot.pages().forEach(page -> pages.open(page.message(), page.open(), page.completed(), page.failed()));
         snapshot.waiting().forEach(waiting -> context.clock().observe(waiting.since()));
-        var timeouts = new HashMap<String, @Nullable Instant>();
-        // However old they are, the runs that had given up their turn queue behind the one that has it.
-        recoverRuns(snapshot, false, timeouts, now, out);
-        recoverRuns(snapshot, true, timeouts, now, out);
+        var timeouts = recoverRuns(snapshot, now, out);
         snapshot.sleepers().forEach(due -> out.effect(new Effect.Timer(due)));
         snapshot.pending().forEach(message -> inbox.recover(message, now, out));
         snapshot.delayed().forEach(message -> outbox.recoverDelayed(message, out));
@@ -194,25 +200,29 @@ public final class ShardMachine {
         beginDue(now, out);
     }
 
-    private void recoverRuns(
-            ShardSnapshot snapshot, boolean lackTurn, Map<String, @Nullable Instant> timeouts, Instant now, Out out) {
-        for (var active : snapshot.active()) {
-            if (active.run().lacksTurn() == lackTurn) {
+    /** Returns the times of the runs' timers. */
+    private Map<String, Instant> recoverRuns(ShardSnapshot snapshot, Instant now, Out out) {
+        var timeouts = new HashMap<String, Instant>();
+        var read = new HashMap<String, ActiveRun>();
+        snapshot.active().forEach(active -> read.put(active.run().id(), active));
+        var all = Stream.concat(
+                        snapshot.active().stream().map(active -> ListedRun.of(active.run())),
+                        snapshot.listed().stream())
+                .toList();
+        RecoveryOrder.visit(context.model(), all, run -> runs.isTurnTaken(run.rule(), run.subject()), run -> {
+            if (read.get(run.id()) instanceof ActiveRun active) {
                 context.clock().observe(active.message().accepted());
                 suspended.recover(active, now, out);
-                timeouts.put(active.run().id(), active.run().timerAt());
                 out.boundary();
-            }
-        }
-        for (var run : snapshot.listed()) {
-            if (run.lacksTurn() == lackTurn) {
+            } else {
                 context.clock().observe(run.startedAt());
                 suspended.recover(run, out);
-                if (run.wakeAt() != null) {
-                    timeouts.put(run.id(), run.wakeAt());
-                }
             }
-        }
+            if (run.wakeAt() != null) {
+                timeouts.put(run.id(), run.wakeAt());
+            }
+        });
+        return timeouts;
     }
 
     // The search follows the write of the address, so it finds the messages that could not find the wait before.

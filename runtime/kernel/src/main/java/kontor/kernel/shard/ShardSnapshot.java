@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Envelope;
 import kontor.kernel.message.Message;
@@ -115,7 +116,7 @@ public record ShardSnapshot(
             Instant startedAt,
             @Nullable Instant wakeAt,
             boolean isCancelling,
-            boolean lacksTurn) {
+            @Nullable Instant lacksTurnSince) {
         /** Drops the rest of a record, whose error alone may have kilobytes. */
         public static ListedRun of(RunRecord run) {
             return new ListedRun(
@@ -127,7 +128,7 @@ public record ShardSnapshot(
                     run.startedAt(),
                     run.timerAt(),
                     run.isCancelling(),
-                    run.lacksTurn());
+                    run.lacksTurn() ? Objects.requireNonNullElse(run.wakeAt(), run.startedAt()) : null);
         }
     }
 

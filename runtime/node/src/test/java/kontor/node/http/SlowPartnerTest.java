@@ -1,23 +1,30 @@
 package kontor.node.http;
 
+import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.seconds;
+import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.examples.vocabulary.$;
 import kontor.kernel.message.Ids;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.Futures;
 import kontor.node.TestNode;
 import kontor.sdk.Business;
@@ -42,6 +49,43 @@ class SlowPartnerTest {
                             }
                         }))
                 .inOrder();
+    }
+
+    public static final class Reminders implements Business {
+        static final List<String> SENT = new CopyOnWriteArrayList<>();
+
+        final Rule remind = on($.Customer.signup, customer -> {
+            if (customer.id().equals("first")) {
+                var due = in(seconds(1));
+                for (int i = 0; i < 12; i++) {
+                    send(
+                            $.Customer.signup,
+                            Json.as(
+                                    ((ObjectNode) Json.of(customer))
+                                            .put("id", "later")
+                                            .put("name", "n" + i),
+                                    customer.getClass()),
+                            due);
+                }
+            } else {
+                step("remind", _ -> {
+                    SENT.add(customer.name());
+                });
+            }
+        });
+    }
+
+    @Test
+    void largeMessagesThatAreDelayedUntilTheSameInstantKeepTheirOrder(@TempDir Path folder) {
+        try (var node = TestNode.start(folder, Map.of(), Reminders.class)) {
+            var client = new Client(node.url());
+            batch(client, 0, 1, _ -> "first");
+
+            Client.eventually(() -> client.get("/health/ready"), _ -> Reminders.SENT.size() == 12);
+            assertThat(Reminders.SENT)
+                    .containsExactlyElementsOf(
+                            IntStream.range(0, 12).mapToObj(i -> "n" + i).toList());
+        }
     }
 
     private static Client.Answer batch(Client client, int from, int until, IntFunction<String> customer) {

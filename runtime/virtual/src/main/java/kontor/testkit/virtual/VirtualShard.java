@@ -249,7 +249,8 @@ final class VirtualShard implements ShardDriver.Host {
         // The snapshot contains all caused messages. No command is in transit for longer than two incarnations.
         recovered.clear();
         inbound.stream().filter(ShardCommand.Caused.class::isInstance).forEach(recovered::add);
-        var snapshot = context.join(context.store.shard(number, horizon));
+        var snapshot =
+                context.join(context.store.shard(number, ShardMachine.reach(clock.shows(context.now()), horizon)));
         if (context.chance.runMemory() < Long.MAX_VALUE) {
             // As if the shard had a long backlog ahead of these runs.
             snapshot = snapshot.withRuns(

@@ -158,7 +158,7 @@ public final class ShardQueries {
         var result = new ArrayList<>(db.list(
                 TIMERS + " AND wake > ?", ShardQueries::timer, shard, TimeColumns.of(until), TimeColumns.of(after)));
         result.addAll(db.list(
-                "SELECT message, due FROM k_delayed WHERE shard = ? AND due > ? AND due <= ?",
+                "SELECT message, due FROM k_delayed WHERE shard = ? AND due > ? AND due <= ? ORDER BY due, row",
                 row -> new Due(
                         TimeColumns.readRequired(row, 2), null, kept.apply(JsonColumns.message(row.getString(1)))),
                 shard,

@@ -60,6 +60,11 @@ public final class ShardReads implements ShardRows {
     private static final Comparator<Waiting> BY_RUN =
             Comparator.comparing(Waiting::run).thenComparingInt(Waiting::step);
 
+    /** The table orders the timers of an instant by their ids. */
+    private static final Comparator<Due> AS_SENT = Comparator.comparing(
+            Due::message,
+            Comparator.nullsLast(Comparator.comparing(Message::time).thenComparingInt(ShardReads::sendingStep)));
+
     private final Cql cql;
     private final int shards;
     private final RunReads runs;
@@ -208,7 +213,12 @@ public final class ShardReads implements ShardRows {
                 .thenApply(rows -> rows.stream()
                         .flatMap(List::stream)
                         .map(row -> due(row, kept))
+                        .sorted(AS_SENT)
                         .toList());
+    }
+
+    private static int sendingStep(Message message) {
+        return message.cause() != null && message.cause().step() instanceof Integer step ? step : 0;
     }
 
     private static Due due(Row row, UnaryOperator<Message> kept) {

@@ -1,0 +1,54 @@
+package kontor.kernel.shard;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import kontor.kernel.model.Model;
+import kontor.kernel.shard.ShardSnapshot.ListedRun;
+
+/** The order in which the runs of a recovering shard queue for their turns again. */
+final class RecoveryOrder {
+    private record Lane(String rule, String subject) {}
+
+    private RecoveryOrder() {}
+
+    /**
+     * Visits runs that are given oldest first. One that had given up its turn follows the run that has it, and those that were accepted
+     * before it woke.
+     *
+     * @param isTaken whether a visited run has the turn of this one's rule and subject
+     */
+    static void visit(Model model, List<ListedRun> runs, Predicate<ListedRun> isTaken, Consumer<ListedRun> visitor) {
+        Function<ListedRun, Lane> lane = run -> new Lane(model.firstNameOf(run.rule()), run.subject());
+        Map<Lane, Deque<ListedRun>> woken = runs.stream()
+                .filter(run -> run.lacksTurnSince() != null)
+                .sorted(Comparator.comparing(RecoveryOrder::since))
+                .collect(Collectors.groupingBy(lane, LinkedHashMap::new, Collectors.toCollection(ArrayDeque::new)));
+        for (var run : runs) {
+            if (run.lacksTurnSince() == null) {
+                var earlier = woken.get(lane.apply(run));
+                while (earlier != null
+                        && !earlier.isEmpty()
+                        && !since(earlier.element()).isAfter(run.startedAt())
+                        && isTaken.test(run)) {
+                    visitor.accept(earlier.remove());
+                }
+                visitor.accept(run);
+            }
+        }
+        woken.values().forEach(rest -> rest.forEach(visitor));
+    }
+
+    private static Instant since(ListedRun run) {
+        return Objects.requireNonNull(run.lacksTurnSince());
+    }
+}
