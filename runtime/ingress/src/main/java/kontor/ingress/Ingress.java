@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.ingress.access.Authenticator;
@@ -46,12 +47,15 @@ import kontor.ingress.routes.messages.ApiTokens;
 import kontor.ingress.routes.messages.EventStreams;
 import kontor.ingress.routes.messages.EventsRoutes;
 import kontor.ingress.routes.messages.LargeWebhooks;
+import kontor.ingress.routes.messages.StreamGaps;
 import kontor.ingress.routes.messages.StreamRoutes;
 import kontor.ingress.routes.messages.SubscriptionRoutes;
 import kontor.ingress.routes.messages.WebhookRoutes;
 import kontor.ingress.routes.operations.ConsoleRoutes;
 import kontor.ingress.routes.operations.HealthRoutes;
 import kontor.ingress.routes.operations.IdempotentReplies;
+import kontor.ingress.routes.operations.JobWorker;
+import kontor.ingress.routes.operations.JobsRoutes;
 import kontor.ingress.routes.operations.KeysRoutes;
 import kontor.ingress.routes.operations.OverviewRoutes;
 import kontor.ingress.routes.operations.PauseRoutes;
@@ -69,6 +73,7 @@ import kontor.ingress.server.RequestHandler;
 import kontor.ingress.server.WebServers;
 import kontor.kernel.access.KeyRingStore;
 import kontor.kernel.access.TaskSignatures;
+import kontor.kernel.job.JobStore;
 import kontor.kernel.lint.Flow;
 import kontor.kernel.lint.Flow.Does;
 import kontor.kernel.model.Model;
@@ -107,6 +112,9 @@ public final class Ingress implements AutoCloseable {
     private final ReadinessPolls polls;
     private final @Nullable TaskSignatures signatures;
     private final @Nullable OidcClient provider;
+    private final StreamGaps gaps;
+    private final BiFunction<JobStore, Boolean, JobWorker> workers;
+    private volatile @Nullable JobWorker jobs;
     private volatile List<String> problems = List.of();
 
     private Ingress(
@@ -122,6 +130,7 @@ public final class Ingress implements AutoCloseable {
         this.port = port;
         this.settings = port.settings;
         this.signatures = signatures;
+        this.gaps = new StreamGaps(store, clock, first.model());
         this.polls = new ReadinessPolls(clock);
         this.anonymous = new AnonymousLimit(settings.customers().perMinute(), System::nanoTime);
         var oidc = settings.access().oidc();
@@ -147,6 +156,8 @@ public final class Ingress implements AutoCloseable {
                 () -> clock.instant().getEpochSecond(),
                 System::nanoTime);
         var forPeople = store.forPeople();
+        var timeline = first.model().deployment().timeline();
+        this.workers = (stored, shared) -> new JobWorker(stored, forPeople, gateway, clock, timeline, shared);
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
@@ -178,7 +189,16 @@ public final class Ingress implements AutoCloseable {
 
     /** Serves another release. Connections and streams stay open. */
     public void serve(Deployed next) {
+        gaps.serve(next.model());
         handler.route(routers.apply(next));
+    }
+
+    /** Starts the worker of jobs, and stops it with the server. */
+    @ApiStatus.Internal
+    public void serveJobs(JobStore stored, boolean clustered) {
+        var worker = workers.apply(stored, clustered);
+        jobs = worker;
+        worker.start();
     }
 
     /** Serves the payment page of a development node. */
@@ -308,7 +328,7 @@ public final class Ingress implements AutoCloseable {
         var writes = new WriteRoutes(context);
         var does = deployed.does();
         var routes = new ArrayList<Route>();
-        routes.addAll(new StreamRoutes(context, streams, authenticator).routes());
+        routes.addAll(new StreamRoutes(context, streams, authenticator, gaps).routes());
         routes.addAll(new EventsRoutes(context, tokens).routes());
         routes.addAll(new SearchRoutes(context::rows, embedder).routes());
         routes.addAll(new DbRoutes(context, live.next()).routes());
@@ -327,6 +347,7 @@ public final class Ingress implements AutoCloseable {
         }
         routes.addAll(new CheckoutRoutes(context, anonymous).routes());
         routes.addAll(new RunsRoutes(context, replies).routes());
+        routes.addAll(new JobsRoutes(context, () -> jobs).routes());
         routes.addAll(new SchedulesRoutes(context, replies).routes());
         routes.addAll(new ApiRoutes(
                         context,
@@ -384,6 +405,9 @@ public final class Ingress implements AutoCloseable {
         activeRequests.close();
         streams.close();
         liveStreams.close();
+        if (jobs instanceof JobWorker worker) {
+            worker.close();
+        }
     }
 
     /** Waits up to ten seconds for the requests in progress, then stops. */

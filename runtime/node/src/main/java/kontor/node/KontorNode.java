@@ -169,6 +169,7 @@ public final class KontorNode implements AutoCloseable {
                     meters,
                     parts.keys(),
                     signatures);
+            ingress.serveJobs(new StoredJobs(store.plain()), cluster != null);
             parts.links().listening(ingress.port());
             parts.vendors().connect(ingress, pekko.gateway(), deployments.live()::get);
             parts.links().check(deployed);

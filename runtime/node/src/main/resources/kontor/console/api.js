@@ -162,6 +162,7 @@ export function follow({ type, newest, onEvents, onState, onGap }) {
       if (signal.aborted) return;
       if (failure?.status === 401) return onState("needs a key");
       if (failure?.status === 403) return onState("not allowed");
+      if (failure?.status === 422) return onState("not stored");
       if (failure?.status === 404) {
         // The last event seen is no longer retained: the events since then are skipped.
         last = null;

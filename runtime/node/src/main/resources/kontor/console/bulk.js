@@ -1,21 +1,12 @@
 // One operation on many runs: on the selected ones, or on all that match the filter.
 
 import { useRef, useState } from "./lib/hooks.js";
-import { get } from "./api.js";
+import { startJob } from "./jobs.js";
 import { operate } from "./operations.js";
 import { Failure, h } from "./ui.js";
 
 const AT_ONCE = 8;
-const PAGE = 500;
-
-async function* all(filter) {
-  let cursor = null;
-  do {
-    const page = await get("/runs", { ...filter, limit: PAGE, cursor });
-    yield page.items.map((run) => run.id);
-    cursor = page.cursor;
-  } while (cursor);
-}
+const title = { retry: "Retry", cancel: "Cancel", wake: "Wake" };
 
 /** Buttons for runs; ids is a set of them, or null for all that match the filter. */
 export function Bulk({ ids, filter, words, onDone }) {
@@ -24,32 +15,28 @@ export function Bulk({ ids, filter, words, onDone }) {
   const count = ids ? ids.size.toLocaleString() : "all";
 
   const run = async (word) => {
-    if (word === "cancel" && !confirm(`Cancel ${count} runs?`)) return;
+    if (ids && word === "cancel" && !confirm(`Cancel ${count} runs?`)) return;
     stop.current = false;
     let done = 0;
     const failures = [];
     setState({ busy: word, done, error: null });
     try {
-      for await (const page of ids ? [[...ids]] : all(filter)) {
-        const waiting = [...page];
-        const worker = async () => {
-          while (waiting.length && !stop.current) {
-            await operate(waiting.shift(), word).catch((e) => failures.push(e));
-            done++;
-            if (done % 25 === 0) setState({ busy: word, done, error: null });
-          }
-        };
-        await Promise.all(Array.from({ length: AT_ONCE }, worker));
-        if (stop.current) break;
-      }
+      const waiting = [...(ids ?? [])];
+      const worker = async () => {
+        while (waiting.length && !stop.current) {
+          await operate(waiting.shift(), word).catch((e) => failures.push(e));
+          done++;
+          if (done % 25 === 0) setState({ busy: word, done, error: null });
+        }
+      };
+      await (ids ? Promise.all(Array.from({ length: AT_ONCE }, worker)) : startJob(word, title[word], filter));
     } catch (e) {
       failures.push(e);
     }
-    setState({ busy: null, done, error: failures.length ? new Error(`${failures.length} of ${done}: ${failures[0].message}`) : null });
+    setState({ busy: null, done, error: failures.length ? new Error(`${ids ? `${failures.length} of ${done}: ` : ""}${failures[0].message}`) : null });
     onDone();
   };
 
-  const title = { retry: "Retry", cancel: "Cancel", wake: "Wake" };
   return h(
     "span",
     { class: "actions" },

@@ -5,6 +5,7 @@ import { inItsPlace, queuedAt } from "./flow.js";
 import { Action, Failure, Json, Page, State, Table, Time, h, link, options, short, span, useLoad, usePages } from "./ui.js";
 import { Bulk } from "./bulk.js";
 import { Cause } from "./events.js";
+import { Causes, Jobs, selecting } from "./jobs.js";
 import { buttons, offered } from "./operations.js";
 import { counted, runStates } from "./overview.js";
 import { Release, useReleases } from "./releases.js";
@@ -14,18 +15,22 @@ import { Writes, isNotMet, writtenBy } from "./transactions.js";
 const states = ["running", "sleeping", "waiting", "retrying", "blocked", "failed", "refused", "completed", "cancelled"];
 
 /** The number of runs in each state, as links. */
-function States({ counts, state, rule, release, subject }) {
-  const one = (word, title, number) => h("a", { key: word, class: "chip", href: link.runs(rule, word, release, subject), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
-  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release || subject ? null : counts ? counted(counts[word]) : "–")));
+function States({ counts, filter }) {
+  const { state, release, subject, error, since, until } = filter;
+  const one = (word, title, number) => h("a", { key: word, class: "chip", href: selecting({ ...filter, state: word }), "aria-current": state === word ? "true" : undefined }, title, " ", number === null ? null : h("b", null, number));
+  return h("nav", { class: "chips", "aria-label": "States" }, one("", "all", null), states.map((word) => one(word, word, release || subject || error || since || until ? null : counts ? counted(counts[word]) : "–")));
 }
 
 export function RunList({ query }) {
   const [chosen, setChosen] = useState(new Map());
   const [every, setEvery] = useState(false);
   const { state = "", rule = "", release = "", subject = "" } = query;
-  const pages = usePages([state, rule, release, subject]);
-  const { data, error, reload } = useLoad((signal) => firstFound("/runs", { state, rule, release, subject, cursor: pages.cursor, limit: 50 }, signal), [state, rule, release, subject, pages.cursor], subject ? 0 : 3000);
+  const filter = { state, rule, release, subject, error: query.error || "", since: query.since || "", until: query.until || "" };
+  const searches = subject || filter.error || filter.since || filter.until;
+  const pages = usePages([selecting(filter)]);
+  const { data, error, reload } = useLoad((signal) => firstFound("/runs", { ...filter, cursor: pages.cursor, limit: 50 }, signal), [selecting(filter), pages.cursor], searches ? 0 : 3000);
   const { data: counts } = useLoad((signal) => runStates(rule, signal), [rule], 3000);
+  const { data: jobs, reload: reloadJobs } = useLoad((signal) => get("/jobs", {}, signal), [], 3000);
   const { data: rules } = useLoad((signal) => get("/rules", {}, signal), []);
   const { data: releases } = useReleases();
   const choose = (runs) => {
@@ -44,20 +49,31 @@ export function RunList({ query }) {
   const done = () => {
     choose(new Map());
     reload();
+    reloadJobs();
   };
+  const narrow = (change) => {
+    choose(new Map());
+    location.hash = selecting({ ...filter, ...change });
+  };
+  const time = (name, title) => h("label", null, title, h("input", { type: "datetime-local", defaultValue: filter[name].slice(0, 16), onChange: (e) => narrow({ [name]: e.target.value && `${e.target.value}:00Z` }) }));
   return h(
     Page,
-    { title: "Runs", actions: h(Bulk, { ids: every ? null : new Set(chosen.keys()), filter: { state, rule, release, subject }, words, onDone: done }) },
-    h(States, { counts, state, rule, release, subject }),
+    { title: "Runs", actions: h(Bulk, { ids: every ? null : new Set(chosen.keys()), filter, words, onDone: done }) },
+    h(States, { counts, filter }),
     h(
       "div",
       { class: "filters" },
-      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => (choose(new Map()), (location.hash = link.runs(e.target.value, state, release, subject))) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
-      h("label", null, "Release", h("select", { value: release, onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, e.target.value, subject))) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
-      h("label", null, "About", h("input", { key: subject, type: "search", defaultValue: subject, placeholder: "an id", onChange: (e) => (choose(new Map()), (location.hash = link.runs(rule, state, release, e.target.value.trim()))) })),
+      h("label", null, "Rule", h("select", { value: rule, onChange: (e) => narrow({ rule: e.target.value }) }, h("option", { value: "" }, "all"), options((rules?.items || []).map((one) => ({ name: one.rule, builtIn: one.builtIn }))))),
+      h("label", null, "Release", h("select", { value: release, onChange: (e) => narrow({ release: e.target.value }) }, h("option", { value: "" }, "all"), (releases?.items || []).map((one) => h("option", { value: one.id }, one.id, one.id === releases.running ? " (newest)" : "")))),
+      h("label", null, "About", h("input", { key: subject, type: "search", defaultValue: subject, placeholder: "an id", onChange: (e) => narrow({ subject: e.target.value.trim() }) })),
+      h("label", null, "Error code", h("input", { key: filter.error, type: "search", size: 10, defaultValue: filter.error, onChange: (e) => narrow({ error: e.target.value.trim() }) })),
+      time("since", "From (UTC)"),
+      time("until", "Before (UTC)"),
       all && state && (data.cursor || pages.cursor) ? h("button", { "aria-pressed": String(every), onClick: () => setEvery(!every) }, `All that are ${state}, not only these ${items.length}`) : null,
     ),
     h(Failure, { error }),
+    h(Jobs, { jobs, onChange: reloadJobs }),
+    ["failed", "retrying", "blocked"].includes(state) ? h(Causes, { filter, onJob: done }) : null,
     h(Table, {
       columns: [
         { title: h("input", { type: "checkbox", "aria-label": "Choose all", checked: all, onChange: (e) => choose(new Map(e.target.checked ? items.map((run) => [run.id, run]) : [])) }) },
@@ -77,7 +93,7 @@ export function RunList({ query }) {
           run.attempts,
         ],
       })),
-      empty: !data ? (error ? "" : "Loading …") : state || rule || subject ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
+      empty: !data ? (error ? "" : "Loading …") : state || rule || searches ? "No such runs." : "No runs yet. An event that a rule listens to starts one.",
     }),
     pages.pager(data?.cursor),
   );

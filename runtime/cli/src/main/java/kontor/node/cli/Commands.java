@@ -36,6 +36,7 @@ public final class Commands {
                 new RunOperation.Retry(),
                 new RunOperation.Cancel(),
                 new RunOperation.Wake(),
+                new JobsCommand(),
                 new SchedulesCommand(),
                 new EventsCommand(),
                 new ExportCommand(),

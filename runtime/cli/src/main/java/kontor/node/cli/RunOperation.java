@@ -4,16 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.terminal.Text;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command that applies an operation to one run. */
+/** A command that applies an operation to one run, or to a selection. */
 abstract class RunOperation extends NodeCommand {
     private final String word;
 
-    @Parameters(index = "0", paramLabel = "RUN", description = "The run's id; ./kontor runs lists them.")
-    private String id = "";
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "RUN",
+            description = "The run's id; ./kontor runs lists them.")
+    private @Nullable String id;
+
+    @Mixin
+    private final JobOptions job = new JobOptions();
 
     private RunOperation(String word) {
         this.word = word;
@@ -21,7 +30,15 @@ abstract class RunOperation extends NodeCommand {
 
     @Override
     final int run(NodeClient client) {
-        var answer = client.post(with(ApiPath.of("runs", id, word)));
+        var variant = variant();
+        if (id == null) {
+            return job.run(this, client, variant == null ? word : variant);
+        }
+        if (job.isGiven()) {
+            throw usage("a RUN and the options of a selection exclude each other; give one of them");
+        }
+        var address = ApiPath.of("runs", id, word);
+        var answer = client.post(variant == null ? address : address.with(variant, "true"));
         if (json()) {
             printJson(answer);
         } else {
@@ -48,16 +65,21 @@ abstract class RunOperation extends NodeCommand {
         }
     }
 
-    /** Adds the operation's options. */
-    ApiPath with(ApiPath address) {
-        return address;
+    /** Returns the option that varies the operation, if it is given. */
+    @Nullable
+    String variant() {
+        return null;
     }
 
     /** Retries a failed run. */
     @Command(
             name = "retry",
             description = "Retry a failed run from the step that failed; completed steps are not repeated.",
-            footer = {"", "Example: ./kontor runs --state failed, then ./kontor retry RUN"})
+            footer = {
+                "",
+                "Example: ./kontor runs --state failed, then ./kontor retry RUN",
+                "Many runs: ./kontor retry --rule Shop.fulfil --state failed --yes"
+            })
     static final class Retry extends RunOperation {
         @Option(
                 names = "--newest",
@@ -70,8 +92,9 @@ abstract class RunOperation extends NodeCommand {
         }
 
         @Override
-        ApiPath with(ApiPath address) {
-            return newest ? address.with("newest", "true") : address;
+        @Nullable
+        String variant() {
+            return newest ? "newest" : null;
         }
     }
 
@@ -92,8 +115,9 @@ abstract class RunOperation extends NodeCommand {
         }
 
         @Override
-        ApiPath with(ApiPath address) {
-            return undo ? address.with("undo", "true") : address;
+        @Nullable
+        String variant() {
+            return undo ? "undo" : null;
         }
     }
 

@@ -2,10 +2,7 @@ package kontor.node.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import kontor.kernel.run.RunState;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.cli.client.RunFollower;
@@ -15,6 +12,7 @@ import kontor.node.cli.terminal.TextTable;
 import kontor.node.cli.terminal.TimeFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -39,33 +37,8 @@ final class RunsCommand extends ListingCommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "RUN", description = "A run's id.")
     private @Nullable String id;
 
-    @Option(
-            names = "--state",
-            paramLabel = "STATE",
-            completionCandidates = States.class,
-            description = "Only runs in this state: running, sleeping, waiting, blocked, retrying, completed, failed,"
-                    + " refused or cancelled.")
-    private @Nullable String state;
-
-    /** The names of the states, for shell completion. */
-    static final class States implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Arrays.stream(RunState.values()).map(RunState::word).iterator();
-        }
-    }
-
-    @Option(names = "--rule", paramLabel = "RULE", description = "Only runs of this rule.")
-    private @Nullable String rule;
-
-    @Option(
-            names = "--subject",
-            paramLabel = "ID",
-            description = "Only runs about this subject, such as an order's id.")
-    private @Nullable String subject;
-
-    @Option(names = "--release", paramLabel = "RELEASE", description = "Only runs that use this release.")
-    private @Nullable String release;
+    @Mixin
+    private final SelectionOptions selection = new SelectionOptions();
 
     @Option(
             names = {"-f", "--follow"},
@@ -78,14 +51,7 @@ final class RunsCommand extends ListingCommand {
             throw usage("which run? --follow takes one that ./kontor runs lists");
         }
         if (id == null) {
-            return list(
-                    client,
-                    ApiPath.of("runs")
-                            .with("state", state)
-                            .with("rule", rule)
-                            .with("release", release)
-                            .with("subject", subject),
-                    "no run matches");
+            return list(client, selection.addTo(ApiPath.of("runs")), "no run matches");
         }
         var run = follow ? new RunFollower(client, new Progress(err())).follow(id) : client.get(ApiPath.of("runs", id));
         if (json()) {

@@ -164,6 +164,18 @@ class RoleLeaksTest {
         needs("read:business:Acme", other.get("/schedules/" + Office.SCHEDULE));
         needs("operate:business:Acme", other.post("/schedules/" + Office.SCHEDULE + "/pause", ""));
 
+        assertThat(acme.get("/runs/causes").each("rule"))
+                .isNotEmpty()
+                .allMatch(rule -> rule.startsWith("AcmeAnalytics."));
+        var foreign = "/jobs?operation=retry&state=blocked&rule=BuiltIn.Mail.send";
+        needs("operate:business:Kontor", acme.post(foreign, ""));
+        needs("operate", acme.post("/jobs?operation=retry&state=blocked", ""));
+        var job = other.post(foreign, "").at("/id");
+        assertThat(other.get("/jobs").each("id")).contains(job);
+        assertThat(acme.get("/jobs").each("id")).doesNotContain(job);
+        needs("read:business:Kontor", acme.get("/jobs/" + job + "/skipped"));
+        needs("read:business:Kontor", acme.post("/jobs/" + job + "/stop", ""));
+
         var sender = office.as("write:business:Acme Analytics");
         assertThat(sender.post("/events", Office.signup(fresh("c"))).status()).isEqualTo(202);
         needs("write:API.called", sender.post("/events", "{'type':'API.called','data':{'account':'x'}}"));

@@ -225,6 +225,23 @@ class NodeCommandsTest {
     }
 
     @Test
+    void aSelectionIsOperatedOnOnlyWithYesAndNeverWidenedByMistake() {
+        assertThat(line.call("retry", "--rule", "Nobody", "--yes").err()).contains("there is no rule");
+        assertThat(line.call("retry", "--error", "none", "--dry-run").out()).isEqualTo("0 runs are selected\n");
+        assertThat(line.call("retry", "--error", "none").exit()).isEqualTo(ExitCode.USAGE);
+        assertThat(line.call("cancel", "--yes").exit()).isEqualTo(ExitCode.USAGE);
+        assertThat(line.call("cancel", "some-run", "--dry-run").exit()).isEqualTo(ExitCode.USAGE);
+        assertThat(line.call("cancel", "--rule", "", "--state", "blocked", "--yes")
+                        .err())
+                .contains("'rule' is empty");
+        assertThat(line.call("jobs", "--json").items()).isEmpty();
+
+        assertThat(line.call("cancel", "--undo", "--error", "none", "--yes").out())
+                .contains("completed, 0 of 0 runs done");
+        assertThat(line.call("jobs").out()).contains("undo", "completed");
+    }
+
+    @Test
     void schedulesArePausedAndResumed() {
         var rule =
                 line.call("schedules", "--json").items().getFirst().get("rule").textValue();

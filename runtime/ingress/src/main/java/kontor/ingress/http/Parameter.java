@@ -49,6 +49,16 @@ public record Parameter(String in, String schema, String description) {
             Map.entry("rule", new Parameter("query", "string", "Only runs of this rule")),
             Map.entry("events:subject", new Parameter("query", "string", "Only messages about this subject")),
             Map.entry("runs:subject", new Parameter("query", "string", "Only runs about this subject")),
+            Map.entry("runs:error", new Parameter("query", "string", "Only runs whose last error has this code")),
+            Map.entry(
+                    "runs:since",
+                    new Parameter("query", "string", "Only runs that started at or after this time, in RFC 3339")),
+            Map.entry(
+                    "runs:until",
+                    new Parameter("query", "string", "Only runs that started before this time, in RFC 3339")),
+            Map.entry(
+                    "jobs:operation", new Parameter("query", "string", "One of retry, newest, cancel, undo and wake")),
+            Map.entry("jobs:rate", new Parameter("query", "integer", "The most runs a second; 500 by default")),
             Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
             Map.entry(
                     "retry:newest",

@@ -10,6 +10,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Undo;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * A run's life as a table: for each input and state, the state that follows. A dash means that the input is ignored or, if it is a
@@ -101,6 +102,14 @@ public final class RunLifecycle {
                 && BatchSteps.isInBatch(steps)
                 && !run.endedWithItsPerson();
         return leavesBatch || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
+    }
+
+    /** Whether a manual operation applies to at least some runs in a state. */
+    @ApiStatus.Internal
+    public static boolean mayAllow(RunState state, Operation operation) {
+        return allows(state, Input.of(operation))
+                || (operation == Operation.UNDO && state == RunState.CANCELLED)
+                || (operation == Operation.CANCEL && state == RunState.REFUSED);
     }
 
     /** Returns the manual operations that a shard accepts for a run; {@code UNDO} only if it has a compensation. */

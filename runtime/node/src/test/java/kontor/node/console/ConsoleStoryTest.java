@@ -171,6 +171,21 @@ class ConsoleStoryTest {
     }
 
     @Test
+    void theFailedRunsOfACauseAreRetriedByAJob() {
+        var customer = fresh("print");
+        var run = "/runs/" + run(console.signup(customer, "Ada", "print"), "Desk.print");
+        console.await(run, "/state", "failed");
+        Desk.PAPER.add(customer);
+        try (var window = console.open()) {
+            var page = window.go("runs?state=failed&subject=" + customer);
+            page.evaluate("() => { window.confirm = (text) => text.includes('1 run'); }");
+            button(page, "Retry these").click();
+            assertThat(page.locator(".jobs")).containsText("1 of 1");
+            console.await(run, "/state", "completed");
+        }
+    }
+
+    @Test
     void aSleepingRunIsWokenAndAnotherCancelled() {
         var woken = fresh("sleeper");
         var cancelled = fresh("sleeper");
@@ -182,7 +197,7 @@ class ConsoleStoryTest {
                     .getByText("sleeping")
                     .click();
             var rows = page.locator("tbody tr");
-            assertThat(page.locator("tbody .state:not(.sleeping)")).hasCount(0);
+            assertThat(page.locator("tbody .state:not(.sleeping, .jobs *)")).hasCount(0);
             assertThat(rows.filter(hasText(woken)))
                     .containsText(Pattern.compile("20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d"));
             rows.filter(hasText(woken)).getByRole(AriaRole.CHECKBOX).check();

@@ -57,6 +57,8 @@ final class Fixtures {
                 post("/db/Person", "{'id':'{new}','email':'{new}@example.com'}").at("/id");
             case "sleeper" -> site.run("sleep", id, "sleeping");
             case "failed" -> site.run("fail", id, "failed");
+            case "job" ->
+                post("/jobs?operation=retry&state=blocked&error=" + id, "").at("/id");
             case "waiter" -> get("/runs/" + site.run("expect", id, "waiting")).at("/subject");
             case "task" -> mailed("ask", id);
             case "reader" -> mailed("news", value("person"));

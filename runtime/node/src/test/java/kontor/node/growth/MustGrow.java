@@ -4,7 +4,7 @@ package kontor.node.growth;
 enum MustGrow {
     MATCHING(
             "All",
-            "Counts, sums, downloads, `each` and semantic searches",
+            "Counts, sums, downloads, jobs, `each` and semantic searches",
             "They read every row that matches their condition."),
     NO_INDEX("All", "A condition or an order that no index covers", "The store has to look at each row."),
     WHOLE("All", "`/verify`, and an entity's `/replay`", "They check every event."),
@@ -12,7 +12,7 @@ enum MustGrow {
     FORECAST("All", "`/forecast`", "It reads all open runs, because any of them may affect the result."),
     RUN_FILTERS(
             "All",
-            "`/runs` by `release`, or by `rule` for completed runs",
+            "`/runs` by `release`, `error` or period, or by `rule` for completed runs",
             "The runs are filtered, because an index would slow down every run."),
     OPEN_RUNS("PostgreSQL", "`/rules` and `/inventory`", "They count the open runs of each rule in an index."),
     RUN_COUNTS("All", "`/runs/states`", "It counts up to 10,000 runs in each state."),

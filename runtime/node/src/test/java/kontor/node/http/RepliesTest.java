@@ -191,6 +191,16 @@ class RepliesTest {
                     .isNotEmpty();
         }
         get("/runs/states");
+        get("/runs/causes");
+        get("/jobs/preview?operation=cancel&rule=Stalls.queues");
+        var job = "/jobs/{id="
+                + post("/jobs?operation=wake&state=waiting&rule=Stalls.queues", "")
+                        .path("id")
+                        .asText() + "}";
+        Caller.await(() -> get(job).hasNonNull("endedAt"));
+        get(job + "/skipped");
+        post(job + "/stop", "");
+        get("/jobs");
     }
 
     private static void schedules() {

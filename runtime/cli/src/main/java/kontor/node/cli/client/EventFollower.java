@@ -122,9 +122,10 @@ public final class EventFollower {
     /** Reads one connection to its end and returns whether to reconnect. */
     private boolean readConnection(Predicate<JsonNode> reader) {
         int skipped = seenAfterResumeId;
+        Runnable warn = () -> err.println("retention may have deleted messages that follow here");
         try (var lines = new EventStreamReader(
                 client.stream(ApiPath.of("events", "stream").with("type", type), headers()))) {
-            for (var message = lines.next(); message != null; message = lines.next()) {
+            for (var message = lines.next(warn); message != null; message = lines.next(warn)) {
                 if (skipped > 0) {
                     skipped--;
                 } else if (!show(message, reader)) {

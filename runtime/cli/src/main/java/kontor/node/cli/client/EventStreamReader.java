@@ -45,11 +45,17 @@ final class EventStreamReader implements AutoCloseable {
 
     /** Returns the next message, or null at the end of the stream. */
     @Nullable
-    JsonNode next() throws IOException {
+    JsonNode next(Runnable onGap) throws IOException {
         var data = new StringBuilder();
+        boolean isGap = false;
         for (var line = reader.readLine(); line != null; line = reader.readLine()) {
             lastRead = System.nanoTime();
-            if (line.startsWith(DATA)) {
+            if (line.equals("event: gap")) {
+                isGap = true;
+                onGap.run();
+            } else if (isGap) {
+                isGap = !line.isEmpty();
+            } else if (line.startsWith(DATA)) {
                 data.append(line, DATA.length(), line.length()).append('\n');
             } else if (line.startsWith(ID)) {
                 id = line.substring(ID.length()).strip();

@@ -20,7 +20,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /events/stream}: the message log as server-sent events, resumable without gaps or duplicates. */
+/** {@code /events/stream}: the message log as server-sent events, resumable without duplicates or unannounced gaps. */
 public final class StreamRoutes {
     private static final HeaderName LAST_EVENT_ID = HeaderNames.create("Last-Event-ID");
     private static final HeaderName BUFFERING = HeaderNames.create("X-Accel-Buffering");
@@ -28,8 +28,10 @@ public final class StreamRoutes {
     private final ApiContext context;
     private final EventStreams streams;
     private final Authenticator authenticator;
+    private final StreamGaps gaps;
 
-    public StreamRoutes(ApiContext context, EventStreams streams, Authenticator authenticator) {
+    public StreamRoutes(ApiContext context, EventStreams streams, Authenticator authenticator, StreamGaps gaps) {
+        this.gaps = gaps;
         this.context = context;
         this.streams = streams;
         this.authenticator = authenticator;
@@ -51,20 +53,24 @@ public final class StreamRoutes {
     private Reply stream(Call call) {
         var type = call.query().text("type");
         new RoleFilter(context, call).requireType(type);
+        gaps.requireStored(type);
         var newest = call.query().number("newest", 1);
         if (newest != null && newest > EventStream.PAGE) {
             throw new KontorException(
                     Code.INVALID_PARAMETER,
                     "the parameter 'newest' is " + newest + "; at most " + EventStream.PAGE + " are sent at a time");
         }
-        var last = call.header(LAST_EVENT_ID);
-        long from = from(last == null ? call.query().text("lastEventId") : last);
+        var last = call.header(LAST_EVENT_ID) instanceof String header
+                ? header
+                : call.query().text("lastEventId");
+        long from = from(last);
+        boolean resumes = last != null && !last.isEmpty();
         if (call.method().equals("HEAD")) {
             return Reply.text(200, "text/event-stream", "");
         }
         streams.requireRoom();
         EventStreams.Body body = newest == null
-                ? stream -> follow(call, stream, from, type)
+                ? stream -> follow(call, stream, from, resumes, type)
                 : stream -> watch(call, stream, from, type, newest.intValue());
         return Reply.streamed("text/event-stream", out -> streams.run(out, body))
                 .with(HeaderNames.CACHE_CONTROL, "no-cache, no-store")
@@ -107,9 +113,11 @@ public final class StreamRoutes {
      * Tails the log from a position. The gateway only wakes the stream, so a slow reader costs no memory and no message
      * is missed between catching up and following.
      */
-    private void follow(Call call, EventStream stream, long from, @Nullable String type) throws IOException {
+    private void follow(Call call, EventStream stream, long from, boolean resumes, @Nullable String type)
+            throws IOException {
         var filter = new RoleFilter(context, call);
         var types = type == null ? List.<String>of() : context.model().lineage().spellings(type);
+        var reader = gaps.reader(resumes ? from : null, types);
         listening(stream, () -> {
             long position = from;
             while (stream.open()) {
@@ -118,6 +126,9 @@ public final class StreamRoutes {
                 if (!authenticator.isStillValid(call.bearerToken())) {
                     return;
                 }
+                if (reader.hasMissed(page)) {
+                    stream.gap();
+                }
                 for (var logged : page) {
                     position = logged.position();
                     if ((type == null || types.contains(logged.message().type())) && filter.sees(logged)) {
@@ -125,6 +136,10 @@ public final class StreamRoutes {
                     }
                 }
                 stream.flush();
+                if (page.isEmpty() && gaps.isOmitted(type)) {
+                    // A deployment has removed the last listener. The client is told why when it reconnects.
+                    return;
+                }
                 if (page.isEmpty()) {
                     stream.await();
                 }

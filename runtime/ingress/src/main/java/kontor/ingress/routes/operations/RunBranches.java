@@ -7,10 +7,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Schema;
-import kontor.ingress.routes.ApiContext;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.RunBrief;
 import kontor.kernel.port.Store.RunWithSteps;
 import kontor.kernel.run.Branches;
@@ -29,7 +30,8 @@ final class RunBranches {
     /** The number of branches under way that a run's view names: the oldest, which are the ones that hold it up. */
     private static final int NAMED = 20;
 
-    private final ApiContext context;
+    private final Queries store;
+    private final Gateway gateway;
 
     @Schema("The progress of the branches that the run waits for")
     record Progress(
@@ -40,8 +42,26 @@ final class RunBranches {
 
     record Open(int item, String run, String state) {}
 
-    RunBranches(ApiContext context) {
-        this.context = context;
+    RunBranches(Queries store, Gateway gateway) {
+        this.store = store;
+        this.gateway = gateway;
+    }
+
+    /** Applies an operation to a run and to the branches that it concerns, and returns the run's state. */
+    RunState operateWhole(String run, Operation operation, @Nullable String by) {
+        if (operation == Operation.RETRY || operation == Operation.NEWEST) {
+            retry(run, operation, by);
+        }
+        boolean undoesBranches = operation == Operation.UNDO && undo(run, by);
+        try {
+            return Futures.await(gateway.operate(run, operation, by));
+        } catch (KontorException e) {
+            // The parent may have no compensation of its own.
+            if (undoesBranches && Code.WRONG_RUN_STATE.is(e.code())) {
+                return RunState.CANCELLED;
+            }
+            throw e;
+        }
     }
 
     /** Returns the progress of the branches that a run waits for. */
@@ -61,8 +81,8 @@ final class RunBranches {
     }
 
     /** Retries the branches that have ended a run, and theirs. They continue from their own records. */
-    void retry(String parent, Operation operation, @Nullable String by) {
-        var runs = Futures.await(context.store().run(parent))
+    private void retry(String parent, Operation operation, @Nullable String by) {
+        var runs = Futures.await(store.run(parent))
                 .filter(found -> RunLifecycle.allows(found.run().state(), RunLifecycle.Input.RETRY))
                 .map(found -> Branches.toRetry(found.steps()))
                 .orElse(List.of());
@@ -74,8 +94,8 @@ final class RunBranches {
      * Compensates the branches that a plain cancellation of their parent has left, and theirs. The parent no longer knows of them. Returns
      * whether there was any.
      */
-    boolean undo(String parent, @Nullable String by) {
-        var runs = Futures.await(context.store().run(parent)).stream()
+    private boolean undo(String parent, @Nullable String by) {
+        var runs = Futures.await(store.run(parent)).stream()
                 .filter(found -> found.run().state() == RunState.CANCELLED)
                 .flatMap(found -> of(parent, found.steps(), step -> step.outcome() == null).stream())
                 .toList();
@@ -94,24 +114,28 @@ final class RunBranches {
                 .toList();
     }
 
+    /** Whether a run that the store lists for a subject is about it. The row of a branch is the place of its item, and not an entity's id. */
+    boolean isAbout(RunRecord run, @Nullable String subject) {
+        return subject == null || subject.equals(run.subject()) || !isBranch(run);
+    }
+
     /** Whether a run executes a branch. The message is read only if a row's id equals the number of its page, as a branch's does. */
     boolean isBranch(RunRecord run) {
         return run.message().endsWith("." + run.row())
-                && Futures.await(context.store().message(run.source(), run.message()))
+                && Futures.await(store.message(run.source(), run.message()))
                         .map(logged -> EachPage.isBranch(logged.message()))
                         .orElse(true);
     }
 
     private Stream<RunBrief> runsOf(String parent, int step, int item) {
-        return Futures.await(context.store().message(Message.RUNS, EachPage.id(parent, step, item))).stream()
+        return Futures.await(store.message(Message.RUNS, EachPage.id(parent, step, item))).stream()
                 .flatMap(logged -> logged.runs().stream());
     }
 
     /** Returns the number of runs whose state has allowed the operation. */
     private int operate(List<String> runs, Operation operation, @Nullable String by) {
-        var answers = runs.stream()
-                .map(run -> context.gateway().operate(run, operation, by))
-                .toList();
+        var answers =
+                runs.stream().map(run -> gateway.operate(run, operation, by)).toList();
         int accepted = 0;
         for (var answer : answers) {
             try {

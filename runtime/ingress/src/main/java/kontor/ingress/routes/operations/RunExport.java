@@ -41,7 +41,7 @@ public final class RunExport {
     public RunExport(ApiContext context, Inventory inventory) {
         this.context = context;
         this.inventory = inventory;
-        this.branches = new RunBranches(context);
+        this.branches = new RunBranches(context.store(), context.gateway());
     }
 
     public Route route() {

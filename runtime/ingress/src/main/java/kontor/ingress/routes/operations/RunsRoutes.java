@@ -14,6 +14,7 @@ import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.access.Permission;
+import kontor.kernel.job.RunSelection;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.Futures;
@@ -69,7 +70,7 @@ public final class RunsRoutes {
     public RunsRoutes(ApiContext context, IdempotentReplies replies) {
         this.context = context;
         this.replies = replies;
-        this.branches = new RunBranches(context);
+        this.branches = new RunBranches(context.store(), context.gateway());
     }
 
     public List<Route> routes() {
@@ -79,12 +80,14 @@ public final class RunsRoutes {
                                 "Runs, newest first",
                                 Runs.class,
                                 this::list,
-                                "state",
-                                "rule",
-                                "release",
-                                "runs:subject",
-                                "limit",
-                                "cursor")
+                                SelectionParameters.and("limit", "cursor"))
+                        .needs(RequiredAccess.SEE_SOME_BUSINESS),
+                Route.get(
+                                "/runs/causes",
+                                "The selected runs, counted by rule and error code",
+                                RunCauses.class,
+                                this::causes,
+                                SelectionParameters.and("cursor"))
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get("/runs/states", "The number of runs in each state", States.class, this::states, "rule")
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
@@ -126,12 +129,12 @@ public final class RunsRoutes {
 
     private Operated operate(Call call, Operation operation) {
         var id = call.variable("id");
-        return new Operated(id, Futures.await(context.gateway().operate(id, operation, call.by())));
+        return new Operated(id, branches.operateWhole(id, operation, call.by()));
     }
 
     private Operated retry(Call call) {
         var asked = call.query().choice("newest", Flag.class) == Flag.TRUE ? Operation.NEWEST : Operation.RETRY;
-        branches.retry(call.variable("id"), asked, call.by());
+
         return operate(call, asked);
     }
 
@@ -141,7 +144,7 @@ public final class RunsRoutes {
 
     private Cancelled cancel(Call call) {
         boolean undoes = call.query().choice("undo", Flag.class) == Flag.TRUE;
-        var done = undoes ? undo(call) : operate(call, Operation.CANCEL);
+        var done = operate(call, undoes ? Operation.UNDO : Operation.CANCEL);
         var left = undoes
                 ? null
                 : Futures.await(context.store().run(done.id()))
@@ -150,49 +153,33 @@ public final class RunsRoutes {
         return new Cancelled(done.id(), done.state(), left);
     }
 
-    private Operated undo(Call call) {
-        var id = call.variable("id");
-        boolean hadBranches = branches.undo(id, call.by());
-        try {
-            return operate(call, Operation.UNDO);
-        } catch (KontorException e) {
-            // The parent may have no compensation of its own.
-            if (hadBranches && Code.WRONG_RUN_STATE.is(e.code())) {
-                return new Operated(id, RunState.CANCELLED);
-            }
-            throw e;
-        }
+    // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess them.
+    private static Predicate<RunRecord> shown(RoleFilter filter, RunSelection selection) {
+        filter.requireRule(selection.rule());
+        return run -> selection.accepts(run)
+                && (selection.subject() == null ? filter.seesRule(run.rule()) : filter.missing(run) == null);
+    }
+
+    private Reply causes(Call call) {
+        var selection = SelectionParameters.read(call.query());
+        var isShown =
+                shown(new RoleFilter(context, call), selection).and(run -> branches.isAbout(run, selection.subject()));
+        return Reply.json(200, RunCauses.of(context, call, selection, isShown));
     }
 
     private Reply list(Call call) {
-        var query = call.query();
-        var state = query.choice("state", RunState.class);
-        var release = query.text("release");
-        var rule = query.text("rule");
+        var selection = SelectionParameters.read(call.query());
         var filter = new RoleFilter(context, call);
-        filter.requireRule(rule);
-        var subject = query.text("subject");
-        // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess
-        // them.
-        Predicate<RunRecord> isShown = run -> filter.missing(run) == null
-                && (release == null || run.release().id().equals(release));
-        RoleFilter.Pages<RunRecord> pages = (limit, cursor) -> {
-            if (subject != null) {
-                return Queries.matching(
-                        (most, place) -> context.store().runsAbout(subject, state, rule, most, place),
-                        isShown,
-                        run -> Sizes.of(run.result()),
-                        limit,
-                        cursor);
-            }
-            return release == null
-                    ? context.store().runs(state, rule, limit, cursor)
-                    : context.store().runsOf(release, state, rule, limit, cursor);
-        };
-        // The row of a branch is the place of its item, and not an entity's id.
-        var page = subject == null
+        var isShown = shown(filter, selection);
+        RoleFilter.Pages<RunRecord> candidates =
+                (limit, cursor) -> selection.candidates(context.store(), limit, cursor);
+        RoleFilter.Pages<RunRecord> pages = selection.needsNoTest()
+                ? candidates
+                : (limit, cursor) ->
+                        Queries.matching(candidates::read, isShown, run -> Sizes.of(run.result()), limit, cursor);
+        var page = selection.subject() == null
                 ? filter.page(pages, run -> filter.seesRule(run.rule()))
-                : filter.filtered(pages, run -> subject.equals(run.subject()) || !branches.isBranch(run));
+                : filter.filtered(pages, run -> branches.isAbout(run, selection.subject()));
         var runs = page.items().stream().map(new RunViews(filter)::listed);
         return Reply.json(200, new HiddenTokens(context, call).inList(new Runs(runs.toList(), page.cursor())));
     }

@@ -1,0 +1,81 @@
+package kontor.kernel.job;
+
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conditions that select runs. Null accepts any value.
+ *
+ * @param error the code of a run's last error
+ * @param since the earliest start, inclusive
+ * @param until the latest start, exclusive
+ * @param formerNames earlier names of the rule, whose runs are selected too
+ */
+@ApiStatus.Internal
+public record RunSelection(
+        @Nullable RunState state,
+        @Nullable String rule,
+        @Nullable String release,
+        @Nullable String subject,
+        @Nullable String error,
+        @Nullable Instant since,
+        @Nullable Instant until,
+        @Nullable List<String> formerNames) {
+    public static final RunSelection ALL = new RunSelection(null, null, null, null, null, null, null, null);
+
+    /** Tests what the store's lists have not applied to a candidate. */
+    public boolean accepts(RunRecord run) {
+        return (state == null || run.state() == state)
+                && (formerNames == null || run.rule().equals(rule) || formerNames.contains(run.rule()))
+                && (release == null || run.release().id().equals(release))
+                && (error == null || (run.error() != null && run.error().code().equalsIgnoreCase(error)))
+                && (since == null || !run.startedAt().isBefore(since))
+                && (until == null || run.startedAt().isBefore(until));
+    }
+
+    /** Returns runs, newest first, that have yet to be {@linkplain #accepts tested}. */
+    public CompletionStage<Page<RunRecord>> candidates(Queries store, int limit, @Nullable String cursor) {
+        var only = formerNames == null ? rule : null;
+        return subject == null
+                ? store.runs(state, only, limit, cursor)
+                : store.runsAbout(subject, state, only, limit, cursor);
+    }
+
+    /** Whether all candidates are accepted. */
+    public boolean needsNoTest() {
+        return Stream.of(release, subject, error, since, until, formerNames).allMatch(Objects::isNull);
+    }
+
+    /** Whether a job takes a run. Repeating a refused run, dismissing a failed one and ending a wait have to be asked for by state. */
+    public boolean isFor(Operation operation, RunRecord run) {
+        return accepts(run)
+                && (state != null
+                        || switch (operation) {
+                            case RETRY ->
+                                EnumSet.of(RunState.FAILED, RunState.RETRYING, RunState.BLOCKED)
+                                        .contains(run.state());
+                            case WAKE -> run.state() == RunState.SLEEPING || run.state() == RunState.RETRYING;
+                            case NEWEST, CANCEL, UNDO -> !run.state().ended();
+                        });
+    }
+
+    public RunSelection including(List<String> names) {
+        return new RunSelection(state, rule, release, subject, error, since, until, names.isEmpty() ? null : names);
+    }
+
+    public RunSelection withSubjectHidden() {
+        return new RunSelection(
+                state, rule, release, subject == null ? null : "(hidden)", error, since, until, formerNames);
+    }
+}
