@@ -93,7 +93,7 @@ class ConsolePagesTest {
             var failed = page.locator("a.tile").filter(hasText("failed runs"));
             assertThat(failed.locator("b")).hasText(Pattern.compile("[1-9]\\d*"));
             failed.click();
-            assertThat(page.locator("tbody tr").first()).containsText("failed");
+            assertThat(page.locator("tbody").last().locator("tr").first()).containsText("failed");
         }
     }
 
