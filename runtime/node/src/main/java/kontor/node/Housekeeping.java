@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,8 +13,10 @@ import java.util.stream.Stream;
 import kontor.ingress.NodeMeters;
 import kontor.kernel.Names;
 import kontor.kernel.backend.CleanUp;
+import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.backend.RetentionHolds;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Pruned;
 import kontor.kernel.release.DoubtfulWaits;
 import kontor.kernel.run.LostMessages;
@@ -28,6 +31,7 @@ import kontor.store.personal.MessageKeys;
 import kontor.store.personal.PersonalStore;
 import kontor.store.personal.SealedResults;
 import kontor.store.spi.CheckpointWriter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +50,7 @@ final class Housekeeping implements AutoCloseable {
     private final CleanUp cleanUp;
     private final NodeMeters meters;
     private final HistoryUpkeep histories;
+    private @Nullable String earlierEnd;
 
     /** Warns of what an earlier version may have deleted. */
     Housekeeping(NodeParts parts, NodeEntry entry, NodeConfig config, NodeMeters meters) {
@@ -84,8 +89,25 @@ final class Housekeeping implements AutoCloseable {
         histories.start();
     }
 
-    void start() {
+    void start(Gateway gateway) {
         var _ = executor.scheduleWithFixedDelay(this::pass, 5, 60, TimeUnit.MINUTES);
+        var _ = executor.scheduleWithFixedDelay(
+                () -> attempt("the open waits could not be searched", () -> markSearches(gateway)),
+                1,
+                30,
+                TimeUnit.MINUTES);
+    }
+
+    // In a shared store a message may become readable behind later ones, at the latest when its shard has restarted.
+    private void markSearches(Gateway gateway) {
+        var end = RepeatedSearches.endOf(store);
+        var settled = store.shared() ? earlierEnd : end;
+        earlierEnd = end;
+        if (settled != null && gateway.notReady().isEmpty()) {
+            var types = new TreeSet<>(model.get().deployment().awaited());
+            types.add(Names.TASK_COMPLETED);
+            new RepeatedSearches(model.get(), personal).advance(settled, types);
+        }
     }
 
     private void pass() {

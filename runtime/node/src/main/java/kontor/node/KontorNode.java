@@ -89,7 +89,7 @@ public final class KontorNode implements AutoCloseable {
         this.ingress = ingress;
         this.spans = spans;
         this.housekeeping = housekeeping;
-        housekeeping.start();
+        housekeeping.start(pekko.gateway());
         files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 

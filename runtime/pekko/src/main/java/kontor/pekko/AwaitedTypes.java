@@ -38,10 +38,10 @@ final class AwaitedTypes {
      * Waits that are searched together: those for a type that look about equally far back. A new wait is thus never held up by a
      * search through the messages of weeks.
      */
-    record Reach(String type, int digitsOfSeconds) {
-        static Reach of(Waiting wait, Instant now) {
+    record Reach(String type, int digitsOfSeconds, boolean isRepeated) {
+        static Reach of(Waiting wait, Instant now, boolean isRepeated) {
             long seconds = Math.max(1, Duration.between(wait.since(), now).toSeconds());
-            return new Reach(wait.type(), Long.toString(seconds).length());
+            return new Reach(wait.type(), Long.toString(seconds).length(), isRepeated);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.run.StepRecord;
@@ -103,10 +104,10 @@ final class MessageMatcher {
     }
 
     /** Searches for a message that arrived before a wait was written. */
-    static void search(NodeContext node, Search search) {
+    static void search(NodeContext node, Search search, boolean isRepeated) {
         var wait = search.waiting();
         node.awaited().add(wait.type());
-        var reach = Reach.of(wait, node.clock().instant());
+        var reach = Reach.of(wait, node.clock().instant(), isRepeated);
         if (node.awaited().waits.add(reach, search)) {
             findMessages(node, reach);
         }
@@ -118,11 +119,11 @@ final class MessageMatcher {
             return;
         }
         // Not on the caller's thread: after a start, this is the work for all waits of a shard.
-        CompletableFuture.completedStage(new WaitQueries(node.model(), node.store()))
+        CompletableFuture.completedStage(waits.stream().map(Search::waiting).distinct())
                 .thenComposeAsync(
-                        queries -> queries.arrived(
-                                reach.type(),
-                                waits.stream().map(Search::waiting).distinct().toList()),
+                        all -> reach.isRepeated()
+                                ? new RepeatedSearches(node.model(), node.store()).arrived(reach.type(), all.toList())
+                                : new WaitQueries(node.model(), node.store()).arrived(reach.type(), all.toList()),
                         node.system().executionContext())
                 .whenComplete((matches, failure) -> {
                     if (failure != null) {
@@ -130,7 +131,7 @@ final class MessageMatcher {
                                 .map(Search::failed)
                                 .filter(Objects::nonNull)
                                 .forEach(Runnable::run);
-                        searchLater(node, waits, failure);
+                        searchLater(node, reach, waits, failure);
                     } else {
                         report(node, waits, matches);
                     }
@@ -154,12 +155,12 @@ final class MessageMatcher {
         }
     }
 
-    private static void searchLater(NodeContext node, List<Search> waits, Throwable failure) {
+    private static void searchLater(NodeContext node, Reach reach, List<Search> waits, Throwable failure) {
         var run = waits.getFirst().waiting().run();
         try (var _ = MDC.putCloseable("run", run)) {
             LOG.warn("messages for run {} and {} others could not be read; retrying", run, waits.size() - 1, failure);
         }
-        later(node, () -> waits.forEach(wait -> search(node, wait)));
+        later(node, () -> waits.forEach(wait -> search(node, wait, reach.isRepeated())));
     }
 
     /**
@@ -200,7 +201,7 @@ final class MessageMatcher {
                 LOG.warn("waits for {} could not be read; retrying", type, failure);
                 later(node, () -> searchAll(node, type));
             } else {
-                waits.forEach(wait -> search(node, new Search(wait, null, null)));
+                waits.forEach(wait -> search(node, new Search(wait, null, null), true));
             }
             readAll(node, type);
         });

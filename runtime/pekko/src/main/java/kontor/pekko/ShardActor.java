@@ -399,7 +399,8 @@ final class ShardActor {
                 new AwaitedTypes.Search(
                         wait,
                         found -> self.tell(new Task(() -> searched(wait, found))),
-                        () -> self.tell(new Task(() -> searchFailed(wait)))));
+                        () -> self.tell(new Task(() -> searchFailed(wait)))),
+                searches.isRecovered(wait));
     }
 
     // A message that came in time must not lose to the timeout because the store is slow to find its waits.

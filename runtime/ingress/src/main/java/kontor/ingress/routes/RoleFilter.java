@@ -4,14 +4,17 @@ import static kontor.kernel.access.Permission.Operation.OPERATE;
 import static kontor.kernel.access.Permission.Operation.READ;
 
 import java.util.ArrayList;
+import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kontor.ingress.http.Call;
 import kontor.kernel.access.Permission;
 import kontor.kernel.access.Requirements;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.Branches;
@@ -25,10 +28,12 @@ public final class RoleFilter {
     private static final int MAX_READS = 20;
 
     private final Call call;
+    private final Queries store;
     private final Requirements requirements;
 
     public RoleFilter(ApiContext context, Call call) {
         this.call = call;
+        this.store = context.store();
         this.requirements = new Requirements(context.model());
     }
 
@@ -64,6 +69,22 @@ public final class RoleFilter {
             }
         }
         return new Page<>(items, cursor);
+    }
+
+    /**
+     * Returns the items about a subject, in pages that do not show whether it has hidden ones.
+     *
+     * @param all the list of all subjects
+     * @param wanted whether an item is about the subject, and visible
+     */
+    public <T> Pages<T> about(Pages<T> ofSubject, Pages<T> all, Predicate<T> wanted, ToLongFunction<T> size) {
+        boolean seesAll = call.rights().hasAll(READ);
+        if (!seesAll && store.indexesSubjects()) {
+            return new DiscreetPages<>(ofSubject, wanted, size);
+        }
+        // A scan passes over a hidden item as it does over that of another subject.
+        var candidates = seesAll ? ofSubject : all;
+        return (limit, cursor) -> Queries.matching(candidates::read, wanted, size, limit, cursor);
     }
 
     // --- messages
@@ -105,6 +126,21 @@ public final class RoleFilter {
     public void requireRule(@Nullable String rule) {
         if (rule != null && !seesRule(rule)) {
             call.require(requirements.onRule(READ, rule));
+        }
+    }
+
+    /** Whether the caller has a right to a rule; null stands for all rules. */
+    public boolean may(Permission.Operation operation, @Nullable String rule) {
+        return call.rights().hasAll(operation)
+                || (rule != null && call.rights().has(requirements.onRule(operation, rule)));
+    }
+
+    /** Refuses a caller without that right. */
+    public void require(Permission.Operation operation, @Nullable String rule) {
+        if (rule != null) {
+            call.require(requirements.onRule(operation, rule));
+        } else if (!call.rights().hasAll(operation)) {
+            throw call.forbidden(operation.name().toLowerCase(Locale.ROOT));
         }
     }
 

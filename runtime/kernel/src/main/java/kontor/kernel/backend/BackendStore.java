@@ -309,6 +309,11 @@ public abstract class BackendStore implements Store {
     }
 
     @Override
+    public boolean indexesSubjects() {
+        return backend().lists().subjects() != null;
+    }
+
+    @Override
     public CompletionStage<Page<LoggedMessage>> messagesAbout(
             String subject, @Nullable String type, @Nullable Instant since, int limit, @Nullable String cursor) {
         return backend().lists().subjects() instanceof SubjectIndex<?> index

@@ -46,15 +46,25 @@ public record RunSelection(
 
     /** Returns runs, newest first, that have yet to be {@linkplain #accepts tested}. */
     public CompletionStage<Page<RunRecord>> candidates(Queries store, int limit, @Nullable String cursor) {
-        var only = formerNames == null ? rule : null;
-        return subject == null
-                ? store.runs(state, only, limit, cursor)
-                : store.runsAbout(subject, state, only, limit, cursor);
+        if (subject != null) {
+            return store.runsAbout(subject, state, onlyRule(), limit, cursor);
+        }
+        return release == null
+                ? ofAllSubjects(store, limit, cursor)
+                : store.runsOf(release, state, onlyRule(), limit, cursor);
+    }
+
+    public CompletionStage<Page<RunRecord>> ofAllSubjects(Queries store, int limit, @Nullable String cursor) {
+        return store.runs(state, onlyRule(), limit, cursor);
+    }
+
+    private @Nullable String onlyRule() {
+        return formerNames == null ? rule : null;
     }
 
     /** Whether all candidates are accepted. */
     public boolean needsNoTest() {
-        return Stream.of(release, subject, error, since, until, formerNames).allMatch(Objects::isNull);
+        return Stream.of(subject, error, since, until, formerNames).allMatch(Objects::isNull);
     }
 
     /** Whether a job takes a run. Repeating a refused run, dismissing a failed one and ending a wait have to be asked for by state. */
@@ -68,10 +78,6 @@ public record RunSelection(
                             case WAKE -> run.state() == RunState.SLEEPING || run.state() == RunState.RETRYING;
                             case NEWEST, CANCEL, UNDO -> !run.state().ended();
                         });
-    }
-
-    public RunSelection including(List<String> names) {
-        return new RunSelection(state, rule, release, subject, error, since, until, names.isEmpty() ? null : names);
     }
 
     public RunSelection withSubjectHidden() {

@@ -32,6 +32,18 @@ public interface Maintenance {
         return change.apply(Pruned.NONE);
     }
 
+    /** Returns how far the waits for a type have been searched. A backup or a move need not carry that. */
+    @ApiStatus.Internal
+    default CompletionStage<SearchMark> searchMark(String key) {
+        return CompletableFuture.completedStage(SearchMark.NONE);
+    }
+
+    /** Replaces that mark. */
+    @ApiStatus.Internal
+    default CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
+        return CompletableFuture.allOf();
+    }
+
     /** Rebuilds a noun's rows from its events, and returns the number of rows. Reports progress in rows. */
     CompletionStage<Long> rebuild(String noun, java.util.function.LongConsumer progress);
 

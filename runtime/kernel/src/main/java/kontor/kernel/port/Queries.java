@@ -202,6 +202,12 @@ public interface Queries extends HistorySource {
         return new Scan().from(cursor);
     }
 
+    /** Whether the runs and messages of a subject are found without reading those of others. */
+    @ApiStatus.Internal
+    default boolean indexesSubjects() {
+        return false;
+    }
+
     /** Like {@link #runs}, for those whose subject or row is an id. A page may be short or empty and still have a cursor. */
     default CompletionStage<Page<RunRecord>> runsAbout(
             String subject, @Nullable RunState state, @Nullable String rule, int limit, @Nullable String cursor) {

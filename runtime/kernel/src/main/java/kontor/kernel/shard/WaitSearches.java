@@ -90,6 +90,11 @@ public final class WaitSearches {
         search.until = until == null ? Instant.MAX : until;
     }
 
+    /** Whether a wait was stored before the shard started. */
+    public boolean isRecovered(Waiting wait) {
+        return byRun.get(wait.run()) instanceof Search search && search.isRecovered;
+    }
+
     /** Takes a command, and returns those that the shard must handle now: usually just that one. */
     public List<ShardCommand> admit(ShardCommand command, Instant now) {
         if (byRun.isEmpty()) {

@@ -122,6 +122,22 @@ public final class WaitQueries {
         return sweep(type, given.stream().map(this::translate).toList());
     }
 
+    /** Like {@link #arrived(String, List)}, among the messages after a cursor. */
+    public CompletionStage<List<Match>> arrivedAfter(String type, List<Waiting> given, @Nullable String cursor) {
+        var waits = given.stream().map(this::translate).toList();
+        return underAllNames(type, name -> {
+                    var sweep = new Sweep(name, waits);
+                    sweep.cursor = cursor;
+                    return sweep.read(null, Integer.MAX_VALUE);
+                })
+                .thenApply(WaitQueries::earliest);
+    }
+
+    /** Whether the search for a wait reads all messages of its type. */
+    public boolean scans(Waiting wait) {
+        return !store.indexesSubjects() || subjectOf(translate(wait)) == null;
+    }
+
     // The two kinds are searched apart, so that a wait without a subject reads back no further than its own kind needs.
     private CompletionStage<List<Match>> sweep(String type, List<Waiting> waits) {
         var bySubject = new LinkedHashMap<String, List<Waiting>>();

@@ -104,6 +104,29 @@ public abstract class PersonalContract extends Guests {
     }
 
     @Test
+    void aLargeDelayedMessageIsReadWhenItIsDueAndLosesAPersonWhoWasForgottenMeanwhile() {
+        var name = "Ada".repeat(200);
+        int shard = Ids.shard("a", StoreFixtures.SHARDS);
+        var due = StoreFixtures.at(9_000);
+        try (var store = node(empty())) {
+            arrive(store, "a", name, "attic");
+            record(
+                    store,
+                    "a",
+                    new ShardEvent.Delayed(
+                            StoreFixtures.message("later", "Guest.arrives", "a", Json.of(new Arrival("a", name)), 3),
+                            due));
+            assertThat(await(store.outlines(shard, StoreFixtures.at(0), due))).hasSize(1);
+            assertThat(await(store.delayed(shard, due, "later")).toString()).contains(name);
+
+            await(store.forget("Guest", "a"));
+
+            assertThat(await(store.delayed(shard, due, "later")).orElseThrow().toString())
+                    .doesNotContain(name);
+        }
+    }
+
+    @Test
     void theReadJournalDecryptsAndEvenAStreamUnderWayLosesAForgottenPerson() {
         try (var store = node(empty())) {
             var guest = EntityState.NONE;

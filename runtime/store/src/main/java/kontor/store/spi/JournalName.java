@@ -43,7 +43,8 @@ public enum JournalName {
     DATABASE_PAGES("kontor|sql-pages", Scope.STORE),
     HISTORY("kontor|history", Scope.STORE),
     MOVE("kontor|move", Scope.STORE),
-    NODES("kontor|nodes", Scope.STORE);
+    NODES("kontor|nodes", Scope.STORE),
+    SEARCHED("kontor|searched", Scope.STORE);
 
     /** What a document is about. */
     private enum Scope {

@@ -12,7 +12,9 @@ import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.HistoryCheckpoint;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.message.Wire;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.SearchMark;
 import kontor.kernel.port.Write;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
@@ -56,6 +58,19 @@ public abstract class NodeStore extends BackendStore implements JournalStore {
             }
             return found;
         });
+    }
+
+    @Override
+    public CompletionStage<SearchMark> searchMark(String key) {
+        return plain().load(JournalName.SEARCHED.of(key), StoredCheckpoints.ALL)
+                .thenApply(found -> found.map(one -> Wire.read(one.payload().bytes(), SearchMark.class))
+                        .orElse(SearchMark.NONE));
+    }
+
+    @Override
+    public CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
+        var payload = Journals.packed(Wire.write(mark, SearchMark.class));
+        return plain().save(new PlainJournal.Snapshot(JournalName.SEARCHED.of(key), 1, 0, payload, null));
     }
 
     @Override

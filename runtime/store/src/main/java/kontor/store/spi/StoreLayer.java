@@ -16,6 +16,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Pruned;
+import kontor.kernel.port.SearchMark;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
@@ -117,6 +118,21 @@ public abstract class StoreLayer implements JournalStore {
     @Override
     public void onCheckpointDue(BiConsumer<EntityId, @Nullable EntityEvent> listener) {
         inner.onCheckpointDue(listener);
+    }
+
+    @Override
+    public boolean indexesSubjects() {
+        return inner.indexesSubjects();
+    }
+
+    @Override
+    public CompletionStage<SearchMark> searchMark(String key) {
+        return inner.searchMark(key);
+    }
+
+    @Override
+    public CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
+        return inner.putSearchMark(key, mark);
     }
 
     @Override

@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
+import kontor.kernel.port.SearchMark;
 import kontor.kernel.port.Store.Counted;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.kernel.port.Store.RunBrief;
@@ -280,5 +283,27 @@ public interface LogContract extends StoreUnderTest {
         var again = message("m-0", "x", 50);
         record(2, 2, new ShardEvent.Accepted(again, List.of()));
         assertThat(got(store().message("m-0")).orElseThrow().message()).isEqualTo(again);
+    }
+
+    @Test
+    default void theCursorOfTheNewestMessageIsWhereTheSearchForLaterOnesBegins() {
+        record(
+                3,
+                1,
+                new ShardEvent.Accepted(message("m-1", "x", 1), List.of()),
+                new ShardEvent.Accepted(message("m-2", "x", 2), List.of()));
+        var mark = new SearchMark(RepeatedSearches.endOf(store()), Set.of("wait"));
+        got(store().putSearchMark("key", mark));
+        var later = message("m-3", "x", 3);
+        record(3, 2, new ShardEvent.Accepted(later, List.of()));
+
+        var kept = got(store().searchMark("key"));
+        // A store need not keep marks.
+        assertThat(kept).isIn(mark, SearchMark.NONE);
+        assertThat(got(store().arrivedSince(later.type(), at(0), kept.cursor())).items())
+                .hasSize(kept.equals(mark) ? 1 : 3)
+                .last()
+                .extracting(Message::id)
+                .isEqualTo("m-3");
     }
 }

@@ -229,7 +229,9 @@ public interface ShardContract extends StoreUnderTest {
         var active = shard().active();
         assertThat(active).hasSize(1);
         assertThat(active.getFirst().run().state()).isEqualTo(RunState.RUNNING);
-        assertThat(active.getFirst().run().timerAt()).isNull();
+        assertThat(active.getFirst().run().wakeAt())
+                .as("since when it lacks its turn")
+                .isEqualTo(at(7));
         assertThat(active.getFirst().steps().getFirst().outcome()).isEqualTo(first);
         assertThat(active.getFirst().steps().getFirst().endedAt()).isEqualTo(at(7));
     }

@@ -9,13 +9,17 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
 import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Waiting;
+import kontor.kernel.run.RunState;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.WaitQueries;
@@ -25,6 +29,7 @@ import kontor.sdk.words.Event;
 import kontor.sdk.words.Index;
 import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
+import kontor.testkit.contract.StoreFixtures;
 import org.junit.jupiter.api.Test;
 
 /** The messages that the search of waits takes from a store. */
@@ -36,6 +41,8 @@ final class WaitsBySubjectTest {
     private record Words(List<Noun<?>> nouns, List<Verb<?>> verbs) implements Index {}
 
     private final MemoryStore store = new MemoryStore(List.of(), SHARDS);
+    private final Model model = ModelBuilder.build(
+            List.of(new Words(List.of(), List.of(new Event<>(TYPE, Paid.class)))), List.of(), _ -> "");
     private int read;
     private int calls;
 
@@ -61,18 +68,23 @@ final class WaitsBySubjectTest {
                 .toList();
     }
 
-    private void assertFound(List<Waiting> waits, int count) {
-        var counting = (Store) Proxy.newProxyInstance(
+    private Store counting() {
+        return (Store) Proxy.newProxyInstance(
                 Store.class.getClassLoader(), new Class<?>[] {Store.class}, (_, method, arguments) -> {
-                    var stage = (CompletionStage<?>) method.invoke(store, arguments);
-                    var result = Futures.await(stage);
-                    read += result instanceof Store.Page<?> page ? page.items().size() : ((List<?>) result).size();
-                    calls++;
-                    return stage;
+                    var answer = method.invoke(store, arguments);
+                    if (method.getName().startsWith("arrived")) {
+                        var result = Futures.await((CompletionStage<?>) answer);
+                        read += result instanceof Store.Page<?> page
+                                ? page.items().size()
+                                : ((List<?>) result).size();
+                        calls++;
+                    }
+                    return answer;
                 });
-        var model = ModelBuilder.build(
-                List.of(new Words(List.of(), List.of(new Event<>(TYPE, Paid.class)))), List.of(), _ -> "");
-        assertThat(Futures.await(new WaitQueries(model, counting).arrived(TYPE, waits)))
+    }
+
+    private void assertFound(List<Waiting> waits, int count) {
+        assertThat(Futures.await(new WaitQueries(model, counting()).arrived(TYPE, waits)))
                 .hasSize(count)
                 .allMatch(match -> match.message().id().equals(match.waiting().run()));
     }
@@ -105,5 +117,28 @@ final class WaitsBySubjectTest {
         waits.add(new Waiting("other", 0, 0, Map.of("bank", "\"y\""), at(2_990), TYPE));
         assertFound(waits, 0);
         assertThat(read).isEqualTo(11);
+    }
+
+    @Test
+    void aStartReadsOnlyWhatHasComeSinceTheMarkAndStillFindsALostMatch() {
+        pay(3_000);
+        var first = message("first", "x", 0);
+        var open = new ShardEvent.Awaiting("r", 0, TYPE, Map.of("bank", "\"y\""), at(0));
+        var other = new ShardEvent.Awaiting("r", 1, TYPE, Map.of("bank", "\"z\""), at(0));
+        var lost = new ShardEvent.Awaiting("r", 2, TYPE, Map.of("bank", "\"x\""), at(0));
+        var run = StoreFixtures.run("r", 0, first, RunState.WAITING, null);
+        Futures.await(store.write(
+                new ShardRecord(0, 2, 1, List.of(new ShardEvent.Accepted(first, List.of(run)), open, other, lost))));
+        new RepeatedSearches(model, store)
+                .advance(Objects.requireNonNull(RepeatedSearches.endOf(store)), List.of(TYPE));
+        // It has its sender's stamp, which is earlier than those before the mark.
+        var late = message("late", TYPE, "b", Json.object().put("bill", "b").put("bank", "y"), 5);
+        Futures.await(store.write(new ShardRecord(0, 3, 1, List.of(new ShardEvent.Accepted(late, List.of())))));
+
+        var found = Futures.await(
+                new RepeatedSearches(model, counting()).arrived(TYPE, List.of(open.in(0), other.in(0), lost.in(0))));
+
+        assertThat(found).extracting(match -> match.message().id()).containsExactlyInAnyOrder("late", "m0");
+        assertThat(read).isEqualTo(2);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,7 @@ import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Pruned;
+import kontor.kernel.port.SearchMark;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
@@ -33,6 +35,7 @@ public final class MemoryStore extends BackendStore {
     private final MemoryTables tables;
     private final Backend backend;
     private final AtomicReference<Pruned> pruned = new AtomicReference<>(Pruned.NONE);
+    private final Map<String, SearchMark> marks = new ConcurrentHashMap<>();
 
     /** Null where the store was made without a model. */
     private @Nullable MemoryErasure erasure;
@@ -100,6 +103,16 @@ public final class MemoryStore extends BackendStore {
     @Override
     public CompletionStage<Pruned> pruned() {
         return tables.now(pruned::get);
+    }
+
+    @Override
+    public CompletionStage<SearchMark> searchMark(String key) {
+        return tables.now(() -> marks.getOrDefault(key, SearchMark.NONE));
+    }
+
+    @Override
+    public CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
+        return tables.done(() -> marks.put(key, mark));
     }
 
     @Override

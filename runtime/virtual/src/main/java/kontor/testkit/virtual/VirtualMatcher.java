@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.message.Message;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.shard.ShardCommand;
@@ -34,11 +35,13 @@ final class VirtualMatcher {
 
     Optional<Message> search(Waiting wait) {
         awaited.add(wait.type());
-        return context.join(queries().arrived(wait));
+        return context.join(repeated().arrived(wait.type(), List.of(wait))).stream()
+                .findFirst()
+                .map(WaitQueries.Match::message);
     }
 
     private void search(String type, List<Waiting> waits) {
-        context.join(queries().arrived(type, waits)).forEach(this::matched);
+        context.join(repeated().arrived(type, waits)).forEach(this::matched);
     }
 
     /**
@@ -46,6 +49,10 @@ final class VirtualMatcher {
      * those may live on other shards.
      */
     void searchAll() {
+        // A node may move the marks at any moment. This is the worst one, since matches have just been lost.
+        if (!awaited.isEmpty() && RepeatedSearches.endOf(context.store) instanceof String end) {
+            repeated().advance(end, awaited);
+        }
         for (var type : awaited) {
             var waits = context.join(queries().waiting(type));
             if (!waits.isEmpty()) {
@@ -61,5 +68,9 @@ final class VirtualMatcher {
 
     private WaitQueries queries() {
         return new WaitQueries(context.model, context.store);
+    }
+
+    private RepeatedSearches repeated() {
+        return new RepeatedSearches(context.model, context.store);
     }
 }

@@ -34,7 +34,6 @@ import kontor.kernel.model.Sizes;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Admitted;
-import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.LoggedMessage;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -261,16 +260,15 @@ public final class EventsRoutes {
         filter.requireType(type);
         var since = query.instant("since");
         var subject = query.text("subject");
-        // Hidden messages are skipped here, since an empty page with a cursor would show that a subject has some.
+        RoleFilter.Pages<LoggedMessage> all = (limit, cursor) -> context.store().messages(type, since, limit, cursor);
         var page = filter.page(
-                (limit, cursor) -> subject == null
-                        ? context.store().messages(type, since, limit, cursor)
-                        : Queries.matching(
-                                (most, place) -> context.store().messagesAbout(subject, type, since, most, place),
-                                filter::sees,
-                                one -> Sizes.of(one.message().data()),
-                                limit,
-                                cursor),
+                subject == null
+                        ? all
+                        : filter.about(
+                                (limit, cursor) -> context.store().messagesAbout(subject, type, since, limit, cursor),
+                                all,
+                                one -> one.message().subject().equals(subject) && filter.sees(one),
+                                one -> Sizes.of(one.message().data())),
                 filter::sees);
         var messages = page.items().stream().map(MessageView::of);
         return Reply.json(200, new Messages(messages.toList(), page.cursor()));

@@ -40,12 +40,13 @@ record JobBook(JobStore store) {
                 .filter(one -> !one.active() && !one.id().equals(job.id()))
                 .map(RunJob::id)
                 .toList();
-        old.forEach(store::deletePages);
+
         var stored = require(
                 store.change(jobs -> with(
                         job,
                         jobs.stream().filter(one -> !old.contains(one.id())).toList())),
                 job.id());
+        old.forEach(store::deletePages);
         if (!stored.request().equals(job.request())) {
             throw new KontorException(Code.ID_REUSED, "the Idempotency-Key was used for another job; use a new one");
         }

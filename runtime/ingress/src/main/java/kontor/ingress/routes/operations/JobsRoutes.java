@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -14,11 +13,10 @@ import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
+import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.access.Permission;
-import kontor.kernel.access.Requirements;
 import kontor.kernel.job.RunJob;
 import kontor.kernel.job.RunSelection;
-import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
@@ -133,7 +131,7 @@ public final class JobsRoutes {
                         "the parameter '" + name + "' is empty; give it a value, or leave it out");
             }
         }
-        var selection = SelectionParameters.read(query);
+        var selection = SelectionParameters.read(query, context.model());
         require(call, Permission.Operation.OPERATE, selection);
         if (selection.subject() != null) {
             require(call, Permission.Operation.READ, selection);
@@ -160,11 +158,8 @@ public final class JobsRoutes {
 
     private RunSelection withKnownRule(RunSelection selection) {
         var name = selection.rule();
-        if (name != null && context.model().rule(name) instanceof RuleModel rule) {
-            var former = context.model().lineage().part(name).names().stream().filter(one -> !one.equals(name));
-            return name.equals(rule.name()) ? selection.including(former.toList()) : selection;
-        }
         if (name != null
+                && context.model().rule(name) == null
                 && Futures.await(context.store().runs(selection.state(), name, 1, null))
                         .items()
                         .isEmpty()) {
@@ -177,17 +172,11 @@ public final class JobsRoutes {
     }
 
     private boolean may(Call call, Permission.Operation operation, RunSelection selection) {
-        return call.rights().hasAll(operation)
-                || (selection.rule() instanceof String rule
-                        && call.rights().has(new Requirements(context.model()).onRule(operation, rule)));
+        return new RoleFilter(context, call).may(operation, selection.rule());
     }
 
     private void require(Call call, Permission.Operation operation, RunSelection selection) {
-        if (selection.rule() instanceof String rule) {
-            call.require(new Requirements(context.model()).onRule(operation, rule));
-        } else if (!call.rights().hasAll(operation)) {
-            throw call.forbidden(operation.name().toLowerCase(Locale.ROOT));
-        }
+        new RoleFilter(context, call).require(operation, selection.rule());
     }
 
     private Reply preview(Call call) {
@@ -197,7 +186,7 @@ public final class JobsRoutes {
         var causes = RunCauses.of(
                 context,
                 call,
-                selection,
+                (limit, cursor) -> selection.candidates(context.store(), limit, cursor),
                 run -> selection.isFor(request.operation(), run) && branches.isAbout(run, selection.subject()));
         return Reply.json(200, causes);
     }

@@ -9,7 +9,6 @@ import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
-import kontor.kernel.job.RunSelection;
 import kontor.kernel.port.Futures;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
@@ -37,22 +36,26 @@ record RunCauses(List<Group> items, @Nullable String cursor) {
         }
     }
 
-    static RunCauses of(ApiContext context, Call call, RunSelection selection, Predicate<RunRecord> test) {
+    static RunCauses of(ApiContext context, Call call, RoleFilter.Pages<RunRecord> runs, Predicate<RunRecord> test) {
         var views = new RunViews(new RoleFilter(context, call));
         var groups = new LinkedHashMap<String, Group>();
         var cursor = call.query().text("cursor");
         int pages = 0;
         do {
-            var page = Futures.await(selection.candidates(context.store(), PAGE, cursor));
+            var page = Futures.await(runs.read(PAGE, cursor));
             for (var run : page.items().stream().filter(test).toList()) {
                 var code = run.error() == null ? null : run.error().code();
                 var brief = run.with(run.state(), run.endedAt(), run.wakeAt(), run.error(), null);
+                var key = run.rule() + " " + code;
+                boolean hasSample = groups.get(key) instanceof Group group && group.count() >= SAMPLE;
                 groups.merge(
-                        run.rule() + " " + code,
-                        new Group(run.rule(), code, 1, List.of(views.listed(brief))),
+                        key,
+                        new Group(run.rule(), code, 1, hasSample ? List.of() : List.of(views.listed(brief))),
                         Group::plus);
             }
             cursor = page.cursor();
+            // After a short page, the list itself has searched for long enough.
+            pages = page.items().size() < PAGE ? MOST_PAGES : pages;
         } while (cursor != null && ++pages < MOST_PAGES);
         return new RunCauses(
                 groups.values().stream()

@@ -3,7 +3,7 @@ package kontor.ingress.routes.operations;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
@@ -153,30 +153,45 @@ public final class RunsRoutes {
         return new Cancelled(done.id(), done.state(), left);
     }
 
-    // A caller who may only operate a rule is not shown the subjects of its runs, and must not be able to guess them.
-    private static Predicate<RunRecord> shown(RoleFilter filter, RunSelection selection) {
+    private RoleFilter.Pages<RunRecord> shown(RoleFilter filter, RunSelection selection) {
         filter.requireRule(selection.rule());
-        return run -> selection.accepts(run)
-                && (selection.subject() == null ? filter.seesRule(run.rule()) : filter.missing(run) == null);
+        RoleFilter.Pages<RunRecord> candidates =
+                (limit, cursor) -> selection.candidates(context.store(), limit, cursor);
+        ToLongFunction<RunRecord> size = run -> Sizes.of(run.result());
+        if (selection.subject() instanceof String subject) {
+            // A caller who may only operate a rule is not shown the subjects of its runs, and must not guess them.
+            return filter.about(
+                    candidates,
+                    (limit, cursor) -> selection.ofAllSubjects(context.store(), limit, cursor),
+                    run -> run.isAbout(subject) && selection.accepts(run) && filter.missing(run) == null,
+                    size);
+        }
+        return selection.needsNoTest()
+                ? candidates
+                : (limit, cursor) -> Queries.matching(
+                        candidates::read,
+                        run -> selection.accepts(run) && filter.seesRule(run.rule()),
+                        size,
+                        limit,
+                        cursor);
     }
 
     private Reply causes(Call call) {
-        var selection = SelectionParameters.read(call.query());
-        var isShown =
-                shown(new RoleFilter(context, call), selection).and(run -> branches.isAbout(run, selection.subject()));
-        return Reply.json(200, RunCauses.of(context, call, selection, isShown));
+        var selection = SelectionParameters.read(call.query(), context.model());
+        var filter = new RoleFilter(context, call);
+        return Reply.json(
+                200,
+                RunCauses.of(
+                        context,
+                        call,
+                        shown(filter, selection),
+                        run -> filter.seesRule(run.rule()) && branches.isAbout(run, selection.subject())));
     }
 
     private Reply list(Call call) {
-        var selection = SelectionParameters.read(call.query());
+        var selection = SelectionParameters.read(call.query(), context.model());
         var filter = new RoleFilter(context, call);
-        var isShown = shown(filter, selection);
-        RoleFilter.Pages<RunRecord> candidates =
-                (limit, cursor) -> selection.candidates(context.store(), limit, cursor);
-        RoleFilter.Pages<RunRecord> pages = selection.needsNoTest()
-                ? candidates
-                : (limit, cursor) ->
-                        Queries.matching(candidates::read, isShown, run -> Sizes.of(run.result()), limit, cursor);
+        var pages = shown(filter, selection);
         var page = selection.subject() == null
                 ? filter.page(pages, run -> filter.seesRule(run.rule()))
                 : filter.filtered(pages, run -> branches.isAbout(run, selection.subject()));

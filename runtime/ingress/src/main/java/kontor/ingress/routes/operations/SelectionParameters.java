@@ -1,11 +1,15 @@
 package kontor.ingress.routes.operations;
 
+import java.util.List;
 import java.util.stream.Stream;
 import kontor.ingress.http.QueryString;
 import kontor.kernel.job.RunSelection;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
 
 /** The query parameters that select runs. */
 final class SelectionParameters {
@@ -19,7 +23,7 @@ final class SelectionParameters {
                 .toArray(String[]::new);
     }
 
-    static RunSelection read(QueryString query) {
+    static RunSelection read(QueryString query, Model model) {
         var error = query.text("error");
         var since = query.instant("since");
         var until = query.instant("until");
@@ -36,6 +40,18 @@ final class SelectionParameters {
                 error == null ? null : error.strip(),
                 since,
                 until,
-                null);
+                formerNames(query.text("rule"), model));
+    }
+
+    private static @Nullable List<String> formerNames(@Nullable String name, Model model) {
+        if (name == null
+                || !(model.rule(name) instanceof RuleModel rule)
+                || !rule.name().equals(name)) {
+            return null;
+        }
+        var former = model.lineage().part(name).names().stream()
+                .filter(one -> !one.equals(name))
+                .toList();
+        return former.isEmpty() ? null : former;
     }
 }
