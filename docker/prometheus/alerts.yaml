@@ -28,6 +28,14 @@ groups:
           summary: "{{ $labels.instance }} is paused, and runs no rules"
           description: "After a restore read ./kontor abandoned. ./kontor resume ends the pause."
 
+      - alert: KontorRulePaused
+        expr: kontor_rules_paused > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} has paused rules, whose runs pile up"
+          description: "./kontor pause lists them, and ./kontor resume --rule ends a pause."
+
       - alert: KontorStoreTrouble
         expr: kontor_store_trouble == 1
         labels: { severity: critical }

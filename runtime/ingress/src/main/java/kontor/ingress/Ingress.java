@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.ingress.access.Authenticator;
@@ -61,6 +60,7 @@ import kontor.ingress.routes.operations.OverviewRoutes;
 import kontor.ingress.routes.operations.PauseRoutes;
 import kontor.ingress.routes.operations.ReadinessPolls;
 import kontor.ingress.routes.operations.ReleaseRoutes;
+import kontor.ingress.routes.operations.RulePauseRoutes;
 import kontor.ingress.routes.operations.RunExport;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
@@ -82,6 +82,7 @@ import kontor.kernel.port.Embedder;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
+import kontor.kernel.purge.PurgeHost;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,7 +114,7 @@ public final class Ingress implements AutoCloseable {
     private final @Nullable TaskSignatures signatures;
     private final @Nullable OidcClient provider;
     private final StreamGaps gaps;
-    private final BiFunction<JobStore, Boolean, JobWorker> workers;
+    private final JobWorkers workers;
     private volatile @Nullable JobWorker jobs;
     private volatile List<String> problems = List.of();
 
@@ -156,8 +157,8 @@ public final class Ingress implements AutoCloseable {
                 () -> clock.instant().getEpochSecond(),
                 System::nanoTime);
         var forPeople = store.forPeople();
-        var timeline = first.model().deployment().timeline();
-        this.workers = (stored, shared) -> new JobWorker(stored, forPeople, gateway, clock, timeline, shared);
+
+        this.workers = (stored, purges, shared) -> new JobWorker(stored, purges, gateway, clock, shared);
         this.routers = deployed -> {
             meters.add(deployed.model());
             return new Router(routes(
@@ -193,10 +194,14 @@ public final class Ingress implements AutoCloseable {
         handler.route(routers.apply(next));
     }
 
+    private interface JobWorkers {
+        JobWorker create(JobStore stored, PurgeHost purges, boolean clustered);
+    }
+
     /** Starts the worker of jobs, and stops it with the server. */
     @ApiStatus.Internal
-    public void serveJobs(JobStore stored, boolean clustered) {
-        var worker = workers.apply(stored, clustered);
+    public void serveJobs(JobStore stored, PurgeHost purges, boolean clustered) {
+        var worker = workers.create(stored, purges, clustered);
         jobs = worker;
         worker.start();
     }
@@ -364,6 +369,7 @@ public final class Ingress implements AutoCloseable {
         }
         routes.addAll(new HealthRoutes(context, activeRequests, metrics, polls).routes());
         routes.addAll(new PauseRoutes(context.gateway().nodePause()).routes());
+        routes.addAll(new RulePauseRoutes(context).routes());
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());

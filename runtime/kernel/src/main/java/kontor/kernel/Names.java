@@ -7,6 +7,12 @@ public final class Names {
     /** The type of the message that carries a write over HTTP. */
     public static final String WRITE = "kontor.write";
 
+    /** The type of the message that tells the readers of the log that an entity was purged. */
+    public static final String PURGED = "kontor.purged";
+
+    /** The type of the message of a schedule. */
+    public static final String TICK = "kontor.tick";
+
     /** The type of the message that carries a page of an {@code each}. */
     public static final String PAGE = "kontor.each";
 

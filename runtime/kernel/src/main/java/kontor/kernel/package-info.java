@@ -15,7 +15,7 @@
  *   <li>The outside world: {@link kontor.kernel.port}, and the rules that call it, {@link kontor.kernel.builtin}.
  *   <li>The protocol: {@link kontor.kernel.run}, {@link kontor.kernel.shard}.
  *   <li>Operations on many runs: {@link kontor.kernel.job}.
- *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend},
+ *   <li>The shared half of all stores: {@link kontor.kernel.rows}, {@link kontor.kernel.backend}, {@link kontor.kernel.purge},
  *       {@link kontor.kernel.archive}.
  *   <li>Checks of a business and its callers: {@link kontor.kernel.policy}, {@link kontor.kernel.lint},
  *       {@link kontor.kernel.release}, {@link kontor.kernel.access}.

@@ -2,6 +2,7 @@ package kontor.node;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -13,11 +14,15 @@ import java.util.stream.Stream;
 import kontor.ingress.NodeMeters;
 import kontor.kernel.Names;
 import kontor.kernel.backend.CleanUp;
+import kontor.kernel.backend.Cutoffs;
 import kontor.kernel.backend.RepeatedSearches;
 import kontor.kernel.backend.RetentionHolds;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Pruned;
+import kontor.kernel.purge.Expiry;
+import kontor.kernel.purge.PurgeHost;
 import kontor.kernel.release.DoubtfulWaits;
 import kontor.kernel.run.LostMessages;
 import kontor.kernel.run.OpenRun;
@@ -51,6 +56,8 @@ final class Housekeeping implements AutoCloseable {
     private final NodeMeters meters;
     private final HistoryUpkeep histories;
     private @Nullable String earlierEnd;
+    private final NodeParts parts;
+    private volatile Runnable expiring = () -> {};
 
     /** Warns of what an earlier version may have deleted. */
     Housekeeping(NodeParts parts, NodeEntry entry, NodeConfig config, NodeMeters meters) {
@@ -61,6 +68,7 @@ final class Housekeeping implements AutoCloseable {
                 personal.messageKeys(config.site().shards(), parts.ownership().hasSeparateKeys());
         this.model = parts.deployments().live()::get;
         this.entry = entry;
+        this.parts = parts;
         this.pause = parts.pause();
         this.cleanUp = new CleanUp(store, model, Thread::startVirtualThread);
         this.meters = meters;
@@ -89,7 +97,43 @@ final class Housekeeping implements AutoCloseable {
         histories.start();
     }
 
-    void start(Gateway gateway) {
+    /** Returns the node's purging. A new period applies at once, on the node that has set it. */
+    PurgeHost purges(PekkoNode pekko) {
+        return new NodePurges(
+                parts,
+                pekko,
+                entry,
+                () -> executor.execute(() -> {
+                    prune();
+                    expiring.run();
+                }));
+    }
+
+    private void expire(Expiry expiry) {
+        for (var noun :
+                pause.state().paused() ? List.<NounModel>of() : model.get().nouns()) {
+            attempt("expired entities of " + noun.name() + " could not be deleted", () -> {
+                long gone = expiry.run(noun);
+                if (gone > 0) {
+                    LOG.info("deleted {} expired entities of {} with their histories", gone, noun.name());
+                }
+            });
+        }
+    }
+
+    void start(PekkoNode pekko) {
+        var gateway = pekko.gateway();
+        var expiry = new Expiry(purges(pekko));
+        expiring = () -> expire(expiry);
+        var _ = executor.scheduleWithFixedDelay(
+                () -> {
+                    if (pekko.isLeader()) {
+                        expiring.run();
+                    }
+                },
+                6,
+                60,
+                TimeUnit.MINUTES);
         var _ = executor.scheduleWithFixedDelay(this::pass, 5, 60, TimeUnit.MINUTES);
         var _ = executor.scheduleWithFixedDelay(
                 () -> attempt("the open waits could not be searched", () -> markSearches(gateway)),
@@ -138,7 +182,11 @@ final class Housekeeping implements AutoCloseable {
             if (!pause.state().paused()) {
                 var retention = entry.retention();
                 var before = PekkoNode.dueUntil().minus(retention);
-                long pruned = cleanUp.run(before, messages -> keys.note(messages, PekkoNode.dueUntil()));
+                var cutoffs = Cutoffs.at(
+                        before.plus(retention),
+                        retention,
+                        NodePurges.periodsOf(store).read().ofRules());
+                long pruned = cleanUp.run(cutoffs, messages -> keys.note(messages, PekkoNode.dueUntil()));
                 SealedResults.sweep(store);
                 measure(before);
                 if (pruned > 0) {
@@ -155,7 +203,8 @@ final class Housekeeping implements AutoCloseable {
         model.get().deployment().awaited().forEach(type -> seconds.put(type, 0L));
         cleanUp.holds()
                 .forEach(hold -> seconds.put(
-                        hold.type(), Duration.between(hold.since(), before).toSeconds()));
+                        hold.type(),
+                        Math.max(0, Duration.between(hold.since(), before).toSeconds())));
         meters.held(seconds);
     }
 

@@ -89,7 +89,7 @@ public final class KontorNode implements AutoCloseable {
         this.ingress = ingress;
         this.spans = spans;
         this.housekeeping = housekeeping;
-        housekeeping.start(pekko.gateway());
+        housekeeping.start(pekko);
         files.start(() -> pause.state().paused() || entry.leavesUnusedFiles());
     }
 
@@ -169,11 +169,16 @@ public final class KontorNode implements AutoCloseable {
                     meters,
                     parts.keys(),
                     signatures);
-            ingress.serveJobs(new StoredJobs(store.plain()), cluster != null);
+            ingress.serveJobs(new StoredJobs(store.plain()), housekeeping.purges(pekko), cluster != null);
             parts.links().listening(ingress.port());
             parts.vendors().connect(ingress, pekko.gateway(), deployments.live()::get);
             parts.links().check(deployed);
-            deployments.listen(deployed, parts.webhooks().before(ingress::serve).andThen(parts.links()::check));
+            deployments.listen(
+                    deployed,
+                    parts.webhooks()
+                            .before(ingress::serve)
+                            .andThen(parts.links()::check)
+                            .andThen(next -> NodeParts.noteLoggedTypes(store, next.model())));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(config, entry, parts, pekko, ingress, spans, housekeeping);
         } catch (RuntimeException | InterruptedException e) {

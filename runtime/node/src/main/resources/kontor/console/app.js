@@ -18,7 +18,8 @@ import { Subscription, Webhooks } from "./webhooks.js";
 import { Tasks } from "./tasks.js";
 import { EditProblems, Releases } from "./releases.js";
 import { NodePage } from "./node.js";
-import { Abandoned, PauseBanner } from "./pause.js";
+import { Abandoned, PauseBanner, RuleBanners } from "./pause.js";
+import { Retention } from "./retention.js";
 import { Page } from "./ui.js";
 
 // Path, title, and the area of /auth/me that a caller needs for it; administer by default.
@@ -35,6 +36,7 @@ const places = [
   ["tasks", "Tasks", "tasks"],
   ["releases", "Releases", "everything"],
   ["node", "Node", "node"],
+  ["retention", "Retention"],
   ["keys", "Keys"],
 ];
 
@@ -67,6 +69,8 @@ function page({ parts, query }) {
   switch (area) {
     case undefined:
       return may("everything") ? h(Overview) : h(Start);
+    case "retention":
+      return h(Retention);
     case "rules":
       return h(Rules, { query });
     case "events":
@@ -132,6 +136,7 @@ function App() {
     ),
     h(Development),
     h(PauseBanner),
+    may("runs") ? h(RuleBanners) : null,
     may("everything") ? h(EditProblems) : null,
     h("main", { id: "main", tabindex: -1 }, page(place)),
   );

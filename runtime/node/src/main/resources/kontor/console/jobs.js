@@ -39,11 +39,11 @@ export function Causes({ filter, onJob }) {
   return h("details", { class: "causes", open: true }, h("summary", null, "By cause"), h(Table, { columns, rows: data.items.map(row) }));
 }
 
-function Skipped({ id, onClose }) {
+function Skipped({ job: { id, purge }, onClose }) {
   const pages = usePages([id], ["Back", "More"]);
   const { data, error } = useLoad((signal) => firstFound(`/jobs/${encode(id)}/skipped`, { cursor: pages.cursor }, signal), [id, pages.cursor]);
-  const rows = (data?.items || []).map((one) => ({ key: one.run, cells: [h("a", { href: link.run(one.run) }, one.run), one.reason] }));
-  return h(Dialog, { title: "Skipped runs", onClose }, h(Failure, { error }), h(Table, { columns: [{ title: "Run" }, { title: "Reason" }], rows }), pages.pager(data?.cursor));
+  const rows = (data?.items || []).map((one) => ({ key: one.run, cells: [h("a", { href: purge ? link.entity(purge.noun, one.run) : link.run(one.run) }, one.run), one.reason] }));
+  return h(Dialog, { title: purge ? "Skipped entities" : "Skipped runs", onClose }, h(Failure, { error }), h(Table, { columns: [{ title: purge ? "Entity" : "Run" }, { title: "Reason" }], rows }), pages.pager(data?.cursor));
 }
 
 export function Jobs({ jobs, onChange }) {
@@ -53,13 +53,13 @@ export function Jobs({ jobs, onChange }) {
   const row = (job) => ({
     key: job.id,
     cells: [
-      h("span", null, h("strong", null, job.operation), " ", given(job.selection).map(([name, value]) => `${name} ${value}`).join(", ")),
+      h("span", null, h("strong", null, job.operation), " ", job.purge ? `${job.purge.noun} ${short(JSON.stringify(job.purge.where), 80)}` : given(job.selection).map(([name, value]) => `${name} ${value}`).join(", ")),
       h("span", null, h(Time, { at: job.startedAt }), job.by ? ` by ${job.by}` : ""),
       h("span", null, h("progress", { max: job.selected || 1, value: job.done + job.skipped, "aria-label": "Progress" }), ` ${job.done.toLocaleString()} of ${job.selected.toLocaleString()}`),
-      job.skipped ? h("button", { onClick: () => setOpened(job.id) }, job.skipped.toLocaleString()) : 0,
+      job.skipped ? h("button", { onClick: () => setOpened(job) }, job.skipped.toLocaleString()) : 0,
       job.endedAt ? h("span", { title: job.reason }, h(State, { state: job.state })) : h(Action, { label: "Stop", run: () => post(`/jobs/${encode(job.id)}/stop`).then(onChange) }),
     ],
   });
   const columns = ["Job", "Started", "Done", "Skipped", "State"].map((title) => ({ title }));
-  return h("details", { class: "jobs", open: true }, h("summary", null, "Jobs"), h(Table, { columns, rows: shown.map(row) }), opened ? h(Skipped, { id: opened, onClose: () => setOpened(null) }) : null);
+  return h("details", { class: "jobs", open: true }, h("summary", null, "Jobs"), h(Table, { columns, rows: shown.map(row) }), opened ? h(Skipped, { job: opened, onClose: () => setOpened(null) }) : null);
 }

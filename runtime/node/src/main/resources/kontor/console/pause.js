@@ -1,6 +1,7 @@
-// The banner of a paused node, and the list that a restore has left.
+// The banners of a paused node and of paused rules, and the list that a restore has left.
 
-import { get, post } from "./api.js";
+import { useEffect } from "./lib/hooks.js";
+import { encode, get, post } from "./api.js";
 import { may } from "./access.js";
 import { operate } from "./operations.js";
 import { Action, Failure, Page, State, Table, Time, h, link, useLoad, usePages } from "./ui.js";
@@ -27,6 +28,35 @@ export function PauseBanner() {
     h("span", null, h("strong", null, "Paused:"), " no rule, schedule or delivery runs."),
     may("administer") ? [h("a", { href: "#/abandoned" }, "Calls that may be repeated"), h(Action, resume)] : null,
   );
+}
+
+const changes = new EventTarget();
+
+/** Pauses or resumes a rule, and tells the banners. */
+export async function changeRule(rule, operation, rate = "") {
+  await post(`/rules/${encode(rule)}/${operation}${rate ? `?rate=${encode(rate)}` : ""}`);
+  changes.dispatchEvent(new Event("change"));
+}
+
+async function resumeRule(rule) {
+  const rate = prompt(`Resume ${rule}? Enter the most runs a second, or nothing for no limit.`);
+  if (rate !== null) await changeRule(rule, "resume", rate.trim());
+}
+
+export function RuleBanners() {
+  const { data, reload } = useLoad((signal) => get("/rules/pauses", {}, signal), [], 5000);
+  useEffect(() => {
+    changes.addEventListener("change", reload);
+    return () => changes.removeEventListener("change", reload);
+  }, [reload]);
+  const banner = ({ rule, operations: [last] }) =>
+    h(
+      "div",
+      { class: "paused-node", role: "status", key: rule },
+      h("span", null, h("strong", null, "Paused:"), " ", h("a", { href: link.runs(rule) }, rule), ", ", h(Time, { at: last.at }), last.by ? ` by ${last.by}` : ""),
+      h(Action, { label: "Resume", kind: "primary", run: () => resumeRule(rule) }),
+    );
+  return (data?.items || []).filter((one) => one.paused).map(banner);
 }
 
 function origin({ run, rule, subject, state }, reload) {

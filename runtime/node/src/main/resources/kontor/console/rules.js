@@ -3,7 +3,8 @@
 import { useMemo, useState } from "./lib/hooks.js";
 import { get } from "./api.js";
 import { FlowTable } from "./flow.js";
-import { Failure, Page, Table, h, link, options, short, useLoad } from "./ui.js";
+import { changeRule } from "./pause.js";
+import { Action, Failure, Page, Table, h, link, options, short, useLoad } from "./ui.js";
 
 const ROW = 30;
 const WIDTH = { event: 210, rule: 330 };
@@ -80,15 +81,17 @@ function Picture({ rules, chosen, onChoose }) {
   );
 }
 
+const pausing = (rule) => ({ label: "Pause", ask: `Pause ${rule}? Its runs stop before their next steps.`, run: () => changeRule(rule, "pause") });
+
 /** Rules as a diagram, and as a table that links to their runs. */
 function Listing({ rules, chosen, onChoose }) {
   return [
     h(Picture, { rules, chosen, onChoose }),
     h(Table, {
-      columns: [{ title: "Rule" }, { title: "Started by" }, { title: "Does" }, { title: "Open runs", class: "right" }],
+      columns: [{ title: "Rule" }, { title: "Started by" }, { title: "Does" }, { title: "Open runs", class: "right" }, { title: "Action" }],
       rows: rules.map((rule) => ({
         key: rule.rule,
-        cells: [h("a", { href: link.runs(rule.rule) }, rule.rule), h("code", null, source(rule)), rule.does.map((one) => h("div", { key: one.kind + one.target }, h("span", { class: "faint" }, one.kind, " "), h("code", null, one.target))), rule.open],
+        cells: [h("a", { href: link.runs(rule.rule) }, rule.rule), h("code", null, source(rule)), rule.does.map((one) => h("div", { key: one.kind + one.target }, h("span", { class: "faint" }, one.kind, " "), h("code", null, one.target))), rule.open, h(Action, pausing(rule.rule))],
       })),
     }),
   ];

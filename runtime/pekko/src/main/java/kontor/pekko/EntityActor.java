@@ -196,6 +196,7 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
     /** Whether the shard's incarnation has ended, another release was deployed, or the state may include a forgotten person. */
     private boolean isOutdated() {
         return shard.incarnation().isOver()
+                || current.machine.isSpent()
                 || !node.models().isCurrent(writes.model())
                 || (erasures >= 0 && erasures != node.store().erasures());
     }
@@ -283,6 +284,9 @@ final class EntityActor extends EventSourcedBehavior<Routed, Incarnation.Entry, 
                     .persist(new Incarnation.Entry(shard.incarnation(), stored))
                     .thenRun(() -> {
                         handle(new EntityInput.Written());
+                        if (machine.isSpent()) {
+                            passivate();
+                        }
                         if (write != null || stopped) {
                             context.getSelf().tell(new Continue());
                         }

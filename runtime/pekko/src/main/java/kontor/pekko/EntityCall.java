@@ -125,7 +125,7 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
         });
     }
 
-    private static CompletionStage<EntityAnswer> askRegion(NodeContext node, EntityRequest step) {
+    static CompletionStage<EntityAnswer> askRegion(NodeContext node, EntityRequest step) {
         return AskPattern.<Routed, EntityAnswer>ask(
                 node.region(),
                 replyTo -> new Routed.Step(step, replyTo),

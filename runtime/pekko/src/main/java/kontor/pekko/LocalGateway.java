@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Gateway} of this node: reads from the store, and sends commands to the shards. */
 final class LocalGateway implements Gateway {
+    /** The role of the nodes that know paused rules, purged rows and their retention. */
+    static final String ROLE = "purges";
+
     private final NodeContext node;
     private final WholeReads wholeReads;
     private final Membership membership;
@@ -279,6 +282,15 @@ final class LocalGateway implements Gateway {
         return shards.<EntityState>ask(
                         replyTo -> new Routed.Look(model.firstName(), id, replyTo.narrow()), ShardClient.TIMEOUT)
                 .thenApply(Optional::of);
+    }
+
+    @Override
+    public void requireUpgraded() {
+        if (node.settings().clustered() && !Membership.allHave(node.system(), ROLE)) {
+            throw new KontorException(
+                    Code.NODE_UNAVAILABLE,
+                    "a node of the cluster has an older version of Kontor, which cannot do this; upgrade all nodes first");
+        }
     }
 
     @Override

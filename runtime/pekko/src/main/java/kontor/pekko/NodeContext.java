@@ -11,6 +11,7 @@ import kontor.kernel.port.Connector;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.ResumeRates;
 import kontor.kernel.shard.RunMemory;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -39,6 +40,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param guard calls the functions of rules for the shards
  * @param pause the pause of the node
  * @param memory the heap that the shards use for runs
+ * @param rates spaces out the runs of resumed rules
  */
 record NodeContext(
         ActorSystem<?> system,
@@ -61,7 +63,8 @@ record NodeContext(
         Takeover takeover,
         Guard guard,
         NodePause pause,
-        RunMemory memory) {
+        RunMemory memory,
+        ResumeRates rates) {
     Model model() {
         return models.get();
     }

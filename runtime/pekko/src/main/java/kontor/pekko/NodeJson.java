@@ -38,6 +38,7 @@ final class NodeJson {
                 new NamedType(EntityCommand.Put.class, "put"),
                 new NamedType(EntityCommand.Update.class, "update"),
                 new NamedType(EntityCommand.Delete.class, "delete"),
+                new NamedType(EntityCommand.Purge.class, "purge"),
                 new NamedType(EntityCommand.IfVersion.class, "if-version"),
                 new NamedType(EntityCommand.WithoutRules.class, "without-rules"),
                 new NamedType(EntityCommand.Require.class, "require"),

@@ -21,6 +21,8 @@ import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Meters;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.shard.ResumeRates;
 import kontor.kernel.shard.RunMemory;
 import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.Done;
@@ -265,7 +267,8 @@ public final class PekkoNode implements AutoCloseable {
                         TAKEOVER),
                 new Guard(PlatformWorkers.SHARED),
                 pause,
-                RunMemory.ofHeap(Runtime.getRuntime().maxMemory())));
+                RunMemory.ofHeap(Runtime.getRuntime().maxMemory()),
+                new ResumeRates(() -> (double) status.shardsUp() / settings.shards(), System::nanoTime)));
         return context.join();
     }
 
@@ -332,13 +335,20 @@ public final class PekkoNode implements AutoCloseable {
     }
 
     /** Whether this node is the cluster's leader. */
-    boolean isLeader() {
+    @ApiStatus.Internal
+    public boolean isLeader() {
         return membership.isLeader();
     }
 
     /** Returns the node's actor system, which ends when the node is closed. */
     public ActorSystem<?> system() {
         return system;
+    }
+
+    /** Sends a request that belongs to no run to its entity. It is answered when it is durable. */
+    @ApiStatus.Internal
+    public CompletionStage<RunHost.EntityAnswer> ask(RunHost.EntityRequest request) {
+        return EntityCall.askRegion(context, request);
     }
 
     /** Returns the entry point for messages and operations. */

@@ -28,6 +28,7 @@ import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.Resumption;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.RunTrace;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
@@ -243,6 +244,9 @@ final class PekkoRunHost implements RunHost {
             localShard.tell(new ShardCommand.Cancelled(execution.run, execution.token, progress));
             runs.forget(execution.run, execution.token);
             abandon();
+        }
+        if (node.pause().rules().holds(model, ticket.run().rule())) {
+            suspend(progress, new Suspension.Paused());
         }
         followDeployment(progress);
     }

@@ -118,6 +118,7 @@ final class RunTraces {
     void suspended(Suspension reason) {
         var how = switch (reason) {
             case Suspension.Sleep _ -> "sleep";
+            case Suspension.Paused _ -> "pause";
             case Suspension.Next _, Suspension.AnyOf _ -> "next";
             case Suspension.Reply _ -> "ask";
             case Suspension.Each _ -> "each";

@@ -28,7 +28,12 @@ final class SystemConfig {
         own.put("pekko.remote.artery.bind.hostname", cluster.bind());
         own.put("pekko.cluster.app-version", cluster.version());
         var roles = new ArrayList<>(List.of(
-                MessageMatcher.ROLE, Bundles.ROLE, PekkoRunHost.TRANSACTIONS_ROLE, CommitSurvey.ROLE, BatchRoom.ROLE));
+                MessageMatcher.ROLE,
+                Bundles.ROLE,
+                PekkoRunHost.TRANSACTIONS_ROLE,
+                CommitSurvey.ROLE,
+                BatchRoom.ROLE,
+                LocalGateway.ROLE));
         roles.addAll(Announcement.roles(announced));
         own.put("pekko.cluster.roles", roles);
         own.put(SameCluster.SHARDS, settings.shards());

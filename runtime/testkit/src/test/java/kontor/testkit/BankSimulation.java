@@ -118,15 +118,20 @@ final class BankSimulation {
             switch (random.nextInt(20)) {
                 case 0 -> node.advance(Duration.ofSeconds(random.nextInt(40)));
                 case 1, 2, 3 -> operate();
-                case 4 -> node.setPaused(random.nextInt(3) == 0);
+                case 4 -> pause(random.nextInt(4));
                 case 5 -> deploy();
                 default -> submit(VERBS.get(random.nextInt(VERBS.size())));
             }
             node.work(random.nextInt(60));
         }
         dice.calm();
-        node.setPaused(false);
+        pause(0);
         node.advance(Duration.ofHours(3));
+    }
+
+    private void pause(int kind) {
+        node.setPaused(kind == 1);
+        FIRST.rules().forEach(rule -> node.setPaused(rule.name(), kind == 2 && random.nextBoolean(), null));
     }
 
     /** Submits many requests at once, and lets no time pass: a deadlock would end only by a timeout. */

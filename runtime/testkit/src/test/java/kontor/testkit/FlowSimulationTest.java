@@ -165,7 +165,9 @@ class FlowSimulationTest {
         private void togglePause() {
             node.advance(paused ? PERIOD.multipliedBy(3) : Duration.ZERO);
             paused = !paused;
-            node.setPaused(paused);
+            boolean ofRules = random.nextBoolean();
+            node.setPaused(paused && !ofRules);
+            MODEL.rules().forEach(rule -> node.setPaused(rule.name(), paused && ofRules, null));
             if (paused) {
                 node.crash();
             }

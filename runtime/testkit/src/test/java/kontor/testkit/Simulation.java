@@ -160,8 +160,10 @@ final class Simulation implements Witness {
 
     private void setPaused(boolean next) {
         paused = next;
-        node.setPaused(next);
-        still = next && random.nextBoolean();
+        boolean ofRules = random.nextBoolean();
+        node.setPaused(next && !ofRules);
+        model.rules().forEach(rule -> node.setPaused(rule.name(), next && ofRules, null));
+        still = next && !ofRules && random.nextBoolean();
         if (still) {
             node.crash();
         }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.Paging;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
 import kontor.node.cli.terminal.TextTable;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "jobs",
         description = {
-            "List the jobs that retry, cancel or wake many runs, or show one with the runs that it has skipped.",
+            "List the jobs that retry, cancel or wake many runs or purge entities, or show one with what it has skipped.",
             "",
             "With --follow, waits until the job ends, and exits with 1 if it was stopped or has skipped a run."
         },
@@ -54,11 +55,14 @@ final class JobsCommand extends NodeCommand {
         if (json()) {
             jobs.forEach(this::printJson);
         } else {
-            var table = new TextTable("JOB", "OPERATION", "RULE", "STARTED", "BY", "PROGRESS").neverTruncate("JOB");
+            var table =
+                    new TextTable("JOB", "OPERATION", "RULE OR NOUN", "STARTED", "BY", "PROGRESS").neverTruncate("JOB");
             jobs.forEach(job -> table.row(
                     Text.of(job, "id"),
                     Text.of(job, "operation"),
-                    Text.of(job.path("selection"), "rule"),
+                    job.hasNonNull("purge")
+                            ? Text.of(job.path("purge"), "noun")
+                            : Text.of(job.path("selection"), "rule"),
                     TimeFormat.relative(job.get("startedAt"), Instant.now()),
                     Text.of(job, "by"),
                     progress(job)));
@@ -68,7 +72,8 @@ final class JobsCommand extends NodeCommand {
     }
 
     private static String progress(JsonNode job) {
-        return Text.of(job, "state") + ", " + Text.of(job, "done") + " of " + Text.of(job, "selected") + " runs done, "
+        return Text.of(job, "state") + ", " + Text.of(job, "done") + " of " + Text.of(job, "selected")
+                + (Text.of(job, "operation").equals("purge") ? " entities" : " runs") + " done, "
                 + Text.of(job, "skipped") + " skipped"
                 + (job.hasNonNull("reason") ? "; " + Text.of(job, "reason") : "");
     }
@@ -85,17 +90,15 @@ final class JobsCommand extends NodeCommand {
         }
         progress.clear();
         command.out().println(command.json() ? Json.text(job) : "job " + id + ": " + progress(job));
-        String cursor = null;
-        do {
-            var page = client.get(ApiPath.of("jobs", id, "skipped").with("cursor", cursor));
-            page.path("items")
-                    .forEach(item -> command.out()
-                            .println(
-                                    command.json()
-                                            ? Json.text(item)
-                                            : "  " + Text.of(item, "run") + ": " + Text.of(item, "reason")));
-            cursor = page.path("cursor").textValue();
-        } while (cursor != null);
+        Paging.everyAnswer(
+                client,
+                ApiPath.of("jobs", id, "skipped"),
+                page -> page.path("items")
+                        .forEach(item -> command.out()
+                                .println(
+                                        command.json()
+                                                ? Json.text(item)
+                                                : "  " + Text.of(item, "run") + ": " + Text.of(item, "reason"))));
         return waits && (job.hasNonNull("reason") || job.path("skipped").asLong() > 0) ? ExitCode.REFUSED : ExitCode.OK;
     }
 }

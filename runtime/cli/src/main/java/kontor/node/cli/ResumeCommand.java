@@ -8,14 +8,16 @@ import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
 import kontor.node.restore.StoredPause;
 import kontor.pekko.PekkoNode;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Ends the pause of a node. */
 @Command(
         name = "resume",
         description = {
-            "Resume rules, schedules and deliveries on a paused node and on all other nodes of its cluster.",
+            "Resume rules, schedules and deliveries on a paused node and on all other nodes of its cluster. With --rule, resume that rule.",
             "",
             "After a restore, review ./kontor abandoned first. With --data or --conf, the command works directly on"
                     + " the store of a stopped node or of a cluster. It is safe to repeat."
@@ -25,8 +27,25 @@ final class ResumeCommand extends NodeCommand {
     @Mixin
     private final FolderOptions folder = new FolderOptions();
 
+    @Option(names = "--rule", paramLabel = "RULE", description = "Resume this rule, and not the node.")
+    private @Nullable String rule;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "With --rule: the most held runs that continue in a second.")
+    private @Nullable Integer rate;
+
     @Override
     int run(NodeClient client) {
+        if (rule == null ? rate != null : usesStore(folder)) {
+            throw usage("--rate needs --rule, and --rule needs a running node instead of --data or --conf");
+        }
+        if (rule != null) {
+            PauseCommand.report(
+                    this, client.post(ApiPath.of("rules", rule, "resume").with("rate", rate)));
+            return ExitCode.OK;
+        }
         var state = usesStore(folder) ? inStore() : client.post(ApiPath.of("resume"));
         if (json()) {
             printJson(state);

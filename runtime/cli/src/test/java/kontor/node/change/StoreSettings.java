@@ -25,6 +25,11 @@ final class StoreSettings {
                         .formatted(CassandraServer.shared().address().getPort(), keyspace));
     }
 
+    /** Returns the settings of another node of the same cluster. */
+    static String joining(String settings) {
+        return settings + "\nkontor.cluster.port = " + FreePorts.one();
+    }
+
     private static String cluster(Path folder, String store) {
         int port = FreePorts.one();
         return """

@@ -67,7 +67,8 @@ class CompletionTest {
     @ValueSource(strings = {"kontor", "./kontor", "/opt/kontor/bin/kontor"})
     void commandsAreCompleted(String kontor) throws Exception {
         assertThat(offered(kontor, "his")).containsExactly("history");
-        assertThat(offered(kontor, "re")).containsExactlyInAnyOrder("replay", "retry", "rebuild", "restore", "resume");
+        assertThat(offered(kontor, "re"))
+                .containsExactlyInAnyOrder("replay", "retry", "rebuild", "restore", "resume", "retention");
     }
 
     @Test

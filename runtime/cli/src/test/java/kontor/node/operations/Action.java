@@ -19,5 +19,11 @@ enum Action {
     /** Moves between the embedded store and PostgreSQL. */
     MOVE,
     /** Promotes a standby that lacks the last person, who is then entered again. */
-    PROMOTE
+    PROMOTE,
+    /** Pauses a rule and sends it a message, or resumes it. */
+    PAUSE_OR_RESUME,
+    /** Cancels the sleeping runs with a job. */
+    JOB,
+    /** Purges a member with their history. */
+    PURGE
 }

@@ -5,6 +5,8 @@ import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -30,6 +32,9 @@ final class Company implements AutoCloseable {
     /** The members of the newest backup that was reported as healthy; null if the destination has none. */
     private @Nullable Map<String, String> backedUp;
 
+    private final Map<String, String> purged = new LinkedHashMap<>();
+    private @Nullable String heldRun;
+    private @Nullable String heldInBackup;
     private int persons;
     private Path destination;
     private boolean hasLeftEmbedded;
@@ -58,10 +63,22 @@ final class Company implements AutoCloseable {
             case RESTORE -> restore();
             case MOVE -> move();
             case PROMOTE -> promote();
+            case PAUSE_OR_RESUME -> pauseOrResume();
+            case JOB -> cancelSleepers();
+            case PURGE -> purge();
         }
         assertThat(desk.isPaused()).as("production is paused").isFalse();
         members.forEach(desk::assertHas);
         erased.forEach(desk::assertHasErased);
+        purged.keySet()
+                .forEach(id -> assertThat(desk.visitor()
+                                .get("/db/Member/" + id + "?version=1")
+                                .status())
+                        .isEqualTo(404));
+        if (heldRun != null) {
+            assertThat(desk.operator().get("/runs/" + heldRun).at("/error/code").asText())
+                    .isEqualTo("KON-5182");
+        }
         if (backedUp != null) {
             production.succeeds("backup", "--verify");
         }
@@ -85,6 +102,38 @@ final class Company implements AutoCloseable {
         }
     }
 
+    private void pauseOrResume() {
+        var operator = desk.operator();
+        operator.write("POST", "/rules/Desk.note/" + (heldRun == null ? "pause" : "resume"), "");
+        if (heldRun == null) {
+            heldRun = operator.send("Member.noted", "{'id':'note','url':'none'}");
+        } else {
+            operator.awaitState(heldRun, "completed");
+            heldRun = null;
+        }
+    }
+
+    private void cancelSleepers() {
+        var run = desk.operator().send("Member.reminded", "{'id':'sleeper','url':'none'}");
+        desk.operator().awaitState(run, "sleeping");
+        finishJob("/jobs?operation=cancel&state=sleeping");
+        desk.operator().awaitState(run, "cancelled");
+    }
+
+    private void purge() {
+        if (!members.isEmpty()) {
+            var id = List.copyOf(members.keySet()).get(random.nextInt(members.size()));
+            finishJob("/purge/Member?where="
+                    + URLEncoder.encode("{\"name\":\"" + members.get(id) + "\"}", StandardCharsets.UTF_8));
+            purged.put(id, members.remove(id));
+        }
+    }
+
+    private void finishJob(String request) {
+        var job = desk.operator().write("POST", request, "").path("id").asText();
+        await(() -> desk.operator().get("/jobs/" + job).path("state").asText(), "completed"::equals);
+    }
+
     private void backUp() throws IOException {
         if (isOnPostgres()) {
             production.succeeds("backup");
@@ -94,6 +143,7 @@ final class Company implements AutoCloseable {
                     sum -> sum == 0);
         }
         backedUp = Map.copyOf(members);
+        heldInBackup = heldRun;
     }
 
     private void copy() throws Exception {
@@ -153,7 +203,11 @@ final class Company implements AutoCloseable {
         production = production.emptied();
         production.succeeds("restore");
         desk = production.start().resumed();
+        // Unlike an erasure, a purge does not reach backups.
+        members.putAll(purged);
         members.keySet().retainAll(Objects.requireNonNull(backedUp).keySet());
+        purged.keySet().removeAll(members.keySet());
+        heldRun = heldInBackup;
     }
 
     private void move() throws Exception {

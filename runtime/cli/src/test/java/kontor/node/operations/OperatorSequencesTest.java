@@ -79,6 +79,21 @@ final class OperatorSequencesTest {
         play(0, true, List.of(PROMOTE));
     }
 
+    @Test
+    void aPauseAndAPurgeOutlastARestoreAndAMove() throws Exception {
+        play(
+                0,
+                false,
+                List.of(
+                        Action.PAUSE_OR_RESUME,
+                        Action.PURGE,
+                        Action.RESTORE,
+                        Action.JOB,
+                        Action.MOVE,
+                        Action.RESTORE,
+                        Action.PAUSE_OR_RESUME));
+    }
+
     /** The restart at the end shows what only the node's memory still had. */
     private void play(long seed, boolean startsOnPostgres, List<Action> drawn) throws Exception {
         var actions = Stream.of(List.of(ENTER, ENTER), drawn, List.of(RESTART))

@@ -58,7 +58,21 @@ public record Parameter(String in, String schema, String description) {
                     new Parameter("query", "string", "Only runs that started before this time, in RFC 3339")),
             Map.entry(
                     "jobs:operation", new Parameter("query", "string", "One of retry, newest, cancel, undo and wake")),
-            Map.entry("jobs:rate", new Parameter("query", "integer", "The most runs a second; 500 by default")),
+            Map.entry(
+                    "jobs:rate",
+                    new Parameter("query", "integer", "The most runs or entities a second; 500 by default")),
+            Map.entry("resume:rate", new Parameter("query", "integer", "The most held runs that continue in a second")),
+            Map.entry(
+                    "purge:all",
+                    new Parameter("query", "boolean", "Says that all rows are meant, in place of a condition")),
+            Map.entry(
+                    "purge:cancelRuns",
+                    new Parameter("query", "boolean", "Cancels the open and failed runs about each entity first")),
+            Map.entry(
+                    "retention:keep", new Parameter("query", "string", "A period such as 12h, 90d or 10y, or default")),
+            Map.entry(
+                    "retention:confirm",
+                    new Parameter("query", "boolean", "Without it, the request is refused with its effect")),
             Map.entry("release", new Parameter("query", "string", "Only runs that follow this release")),
             Map.entry(
                     "retry:newest",

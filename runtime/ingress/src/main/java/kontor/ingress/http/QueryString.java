@@ -212,4 +212,14 @@ public final class QueryString {
     private static KontorException refused(String name, String detail) {
         return new KontorException(Code.INVALID_PARAMETER, "the parameter '" + name + "' " + detail);
     }
+
+    private enum Truth {
+        TRUE,
+        FALSE
+    }
+
+    /** Whether a parameter is {@code true}. Any value but that and {@code false} is refused. */
+    public boolean isTrue(String name) {
+        return choice(name, Truth.class) == Truth.TRUE;
+    }
 }

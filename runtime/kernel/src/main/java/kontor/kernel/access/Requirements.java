@@ -31,7 +31,9 @@ public final class Requirements {
      * whose tick it is.
      */
     public Permission toRead(Message message) {
-        if (message.type().equals(HttpWrite.TYPE) || message.type().equals(Meaning.TYPE)) {
+        if (message.type().equals(HttpWrite.TYPE)
+                || message.type().equals(Meaning.TYPE)
+                || message.type().equals(Names.PURGED)) {
             return Permission.noun(READ, message.data().path("noun").asText());
         }
         return message.source().equals(Message.SCHEDULES) ? onRule(READ, message.subject()) : toRead(message.type());

@@ -18,6 +18,7 @@ import kontor.kernel.backend.Backend;
 import kontor.kernel.backend.Lists;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.port.Store.Claim;
 import kontor.sdk.KontorException;
@@ -126,9 +127,9 @@ public final class ItemReader {
         for (var page = first; ; page = await(events(noun, head, version))) {
             long before = version;
             for (var event : page) {
-                if (event.version() == version + 1) {
+                if (Tombstone.follows(version, event)) {
                     sink.add(new Item.Event(noun, head.id(), event));
-                    version++;
+                    version = event.version();
                 }
             }
             if (version >= head.version()) {
@@ -208,7 +209,10 @@ public final class ItemReader {
                 backend.shardRows().run(id, Integer.MAX_VALUE).thenApply(run -> run.map(MessageItems::item));
             case Key.Event(var noun, var id, long version) ->
                 rows.events(noun, id, version - 1, 1)
-                        .thenApply(events -> events.stream().findFirst().map(one -> new Item.Event(noun, id, one)));
+                        .thenApply(events -> events.stream()
+                                .filter(one -> one.version() == version)
+                                .findFirst()
+                                .map(one -> new Item.Event(noun, id, one)));
             case Key.Vector(var noun, var id) -> rows.vector(noun, id).thenApply(one -> one.map(Item.class::cast));
             case Key.Claimed claimed -> rows.claim(claimed).thenApply(one -> one.map(ItemReader::item));
             case Key.Logged _, Key.Slotted _, Key.Tables _ -> CompletableFuture.completedStage(Optional.empty());

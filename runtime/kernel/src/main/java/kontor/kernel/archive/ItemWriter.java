@@ -18,6 +18,7 @@ import kontor.kernel.backend.Slot;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.Translation;
 import kontor.kernel.port.Store.Claim;
@@ -202,7 +203,7 @@ public final class ItemWriter {
                             ? EntityState.NONE
                             : await(backend.entities().entity(item.noun(), item.id()))
                                     .orElse(EntityState.NONE));
-            if (event.version() > before.version() + 1) {
+            if (event.version() > before.version() + 1 && Tombstone.of(event) == null) {
                 throw WriteConflicts.version(item.noun(), item.id(), before.version(), event.version());
             }
             if (event.version() > before.version()) {

@@ -24,6 +24,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
+import kontor.kernel.port.Store.Page;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -170,6 +171,17 @@ public abstract class BackendStore implements Store {
     @Override
     public CompletionStage<List<EntityEvent>> history(String noun, String id, long after, int limit) {
         return catching(() -> backend().entities().history(noun, id, after, limit));
+    }
+
+    @Override
+    public CompletionStage<Page<String>> deletedIds(String noun, @Nullable String cursor) {
+        return catching(() -> backend().entities().deletions(noun, cursor, Parallel.PAGE))
+                .thenApply(rows -> new Page<>(
+                        rows.stream()
+                                .filter(Map.Entry::getValue)
+                                .map(Map.Entry::getKey)
+                                .toList(),
+                        rows.isEmpty() ? null : rows.getLast().getKey()));
     }
 
     @Override

@@ -4,12 +4,14 @@ import static kontor.kernel.port.Futures.await;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
@@ -41,10 +43,15 @@ public final class CleanUp {
 
     /** Like {@link #run(Instant)}, and shows each batch to {@code deleting} first, which may block. */
     public long run(Instant before, Consumer<Collection<PrunePlan.Old>> deleting) {
+        return run(new Cutoffs(before, Map.of()), deleting);
+    }
+
+    /** The same for rules with periods of their own. */
+    public long run(Cutoffs cutoffs, Consumer<Collection<PrunePlan.Old>> deleting) {
         var model = newest.get();
-        var found = RetentionHolds.find(store, model, before, holds);
+        var found = RetentionHolds.find(store, model, cutoffs, holds);
         holds = found.all();
-        return await(store.prune(new Plan(model, before, found, deleting)));
+        return await(store.prune(new Plan(model, cutoffs, found, deleting)));
     }
 
     /** Returns the holds of the last pass. */
@@ -54,17 +61,21 @@ public final class CleanUp {
 
     private final class Plan implements PrunePlan {
         private final Model model;
-        private final Instant before;
+        private final Cutoffs cutoffs;
+        private final Map<String, Instant> byType = new ConcurrentHashMap<>();
         private final RetentionHolds found;
         private final Consumer<Collection<Old>> deleting;
         private final Map<String, Instant> held = new HashMap<>();
         private Pruned recorded = Pruned.NONE;
 
-        Plan(Model model, Instant before, RetentionHolds found, Consumer<Collection<Old>> deleting) {
+        Plan(Model model, Cutoffs cutoffs, RetentionHolds found, Consumer<Collection<Old>> deleting) {
             this.model = model;
-            this.before = before;
+            this.cutoffs = cutoffs;
             this.found = found;
             this.deleting = deleting;
+            if (!cutoffs.byRule().isEmpty()) {
+                model.types().forEach(type -> held.put(type, cutoffs.ofType(model, type)));
+            }
             for (var hold : found.all()) {
                 model.lineage()
                         .spellings(hold.type())
@@ -75,7 +86,13 @@ public final class CleanUp {
 
         @Override
         public Instant before() {
-            return before;
+            return cutoffs.latest();
+        }
+
+        @Override
+        public Instant cutoff(String type) {
+            return byType.computeIfAbsent(
+                    type, _ -> Collections.min(List.of(PrunePlan.super.cutoff(type), cutoffs.ofType(model, type))));
         }
 
         @Override
@@ -91,7 +108,7 @@ public final class CleanUp {
             }
             return blocking(() -> {
                 var free = found.withoutRelatives(candidates.values().stream()
-                        .filter(old -> old.accepted().isBefore(cutoff(old.type())))
+                        .filter(old -> old.accepted().isBefore(cutoff(old.type())) && cutoffs.allow(store, model, old))
                         .toList());
                 record(free.stream()
                         .collect(Collectors.toMap(

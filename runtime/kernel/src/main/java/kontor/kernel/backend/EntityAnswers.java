@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Aggregation;
 import kontor.kernel.port.Store.Figure;
@@ -25,7 +26,8 @@ final class EntityAnswers {
     static CompletionStage<Optional<EntityEvent>> applied(
             EntityRows rows, String noun, String id, StepKey key, Instant since) {
         return rows.eventOfStep(noun, id, key, since)
-                .thenApply(found -> found.filter(event -> !event.time().isBefore(since)));
+                .thenApply(
+                        found -> found.filter(event -> !event.time().isBefore(since) && Tombstone.of(event) == null));
     }
 
     static CompletionStage<List<Figure>> aggregate(

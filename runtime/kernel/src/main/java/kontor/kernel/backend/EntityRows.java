@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.EntityStore;
 import kontor.kernel.port.PageItems;
@@ -92,6 +93,18 @@ public interface EntityRows extends Histories {
         return allIds(noun, after, limit);
     }
 
+    /** Returns the next ids as {@link #allIds} does, each with whether its entity is deleted. */
+    default CompletionStage<List<Map.Entry<String, Boolean>>> deletions(
+            String noun, @Nullable String after, int limit) {
+        return allIds(noun, after, limit)
+                .thenCompose(ids -> Parallel.all(
+                        ids,
+                        Parallel.GENTLY,
+                        id -> entity(noun, id)
+                                .thenApply(row -> Map.entry(
+                                        id, row.filter(EntityState::deleted).isPresent()))));
+    }
+
     /** Counts the matching rows. */
     CompletionStage<Long> count(String noun, Filter where);
 
@@ -135,6 +148,7 @@ public interface EntityRows extends Histories {
     /** Tests for the event at which {@link #eventOfStep} can stop reading back: the time of an entity's events never decreases. */
     static Predicate<EntityEvent> endsSearch(StepKey key, Instant since) {
         return event -> event.time().isBefore(since)
+                || Tombstone.of(event) != null
                 || (event.key().run().equals(key.run()) && event.key().step() == key.step());
     }
 
@@ -167,7 +181,7 @@ public interface EntityRows extends Histories {
         var last = new AtomicLong(after);
         return Parallel.repeat(() -> history(noun, id, last.get(), (int) Math.min(Parallel.PAGE, version - last.get()))
                 .thenApply(page -> {
-                    page.forEach(events);
+                    page.stream().filter(event -> event.version() <= version).forEach(events);
                     last.set(page.isEmpty() ? version : page.getLast().version());
                     return last.get() < version;
                 }));

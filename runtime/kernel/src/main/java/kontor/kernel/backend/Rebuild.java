@@ -17,6 +17,7 @@ import kontor.kernel.backend.Histories.Head;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.sdk.KontorException;
@@ -141,7 +142,7 @@ public final class Rebuild {
         };
         return store.replay(noun.name(), id, head.version(), event -> {
                     // The events after a missing one would give a row without that one's change.
-                    if (event.version() == fold.entity.version() + 1) {
+                    if (Tombstone.follows(fold.entity.version(), event)) {
                         fold.entity = Entities.evolve(noun, fold.entity, event);
                         fold.born = event.kind() == EntityEvent.Kind.CREATED ? event.version() : fold.born;
                     }

@@ -38,6 +38,7 @@ public final class RetentionHolds {
     private final Store store;
     private final Model model;
     private final Instant before;
+    private final Cutoffs cutoffs;
     private final Map<String, Hold> byType = new TreeMap<>();
     private final Map<String, Optional<RunRecord>> parents = new HashMap<>();
     private final Set<String> messagesOfParents = new HashSet<>();
@@ -46,16 +47,21 @@ public final class RetentionHolds {
     /** The oldest run that may wait for a type, and the time since which messages count for it. */
     public record Hold(String type, Instant since, RunRecord run) {}
 
-    private RetentionHolds(Store store, Model model, Instant before) {
+    private RetentionHolds(Store store, Model model, Cutoffs cutoffs) {
         this.store = store;
         this.model = model;
-        this.before = before;
-        this.oldest = before;
+        this.cutoffs = cutoffs;
+        this.before = cutoffs.latest();
+        this.oldest = cutoffs.earliest();
     }
 
     /** Finds the holds on the messages that were accepted before an instant, given those of the previous clean-up. */
     public static RetentionHolds find(Store store, Model model, Instant before, List<Hold> previous) {
-        var holds = new RetentionHolds(store, model, before);
+        return find(store, model, new Cutoffs(before, Map.of()), previous);
+    }
+
+    static RetentionHolds find(Store store, Model model, Cutoffs cutoffs, List<Hold> previous) {
+        var holds = new RetentionHolds(store, model, cutoffs);
         // The list of a state misses a run that enters it meanwhile. So known runs are read by id, and open ones twice.
         previous.forEach(hold -> holds.read(hold.run().id()).ifPresent(holds::add));
         Stream.of(OpenRun.STATES, RETRIABLE, OpenRun.STATES)
@@ -101,7 +107,9 @@ public final class RetentionHolds {
 
     private boolean mayContinue(RunRecord run) {
         return !run.state().ended()
-                || (RETRIABLE.contains(run.state()) && !run.endedWithItsPerson() && !Retention.isOver(run, before));
+                || (RETRIABLE.contains(run.state())
+                        && !run.endedWithItsPerson()
+                        && !Retention.isOver(run, cutoffs.ofRule(model, run.rule())));
     }
 
     // Not the run's start, which is later if its message had to wait for its runs.

@@ -113,7 +113,10 @@ public abstract class ScannedShards implements ShardRows {
                             position = at;
                             var message = logged.message();
                             if (message.accepted().isBefore(plan.cutoff(message.type()))) {
-                                old.put(at, new PrunePlan.Old(message.type(), message.id(), message.accepted()));
+                                old.put(
+                                        at,
+                                        new PrunePlan.Old(
+                                                message.type(), message.source(), message.id(), message.accepted()));
                             }
                             return old.size() < limit;
                         })

@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.entity.UniqueValues;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
@@ -40,6 +42,7 @@ public final class Verify {
     private final EntityRows rows;
     private final List<String> problems = new ArrayList<>();
     private long done;
+    private @Nullable String pageStart;
 
     private Verify(EntityRows rows) {
         this.rows = rows;
@@ -58,13 +61,31 @@ public final class Verify {
 
     private CompletionStage<Void> noun(String noun, LongConsumer progress) {
         return Parallel.pages(
-                after -> rows.idsAsStored(noun, after, Parallel.PAGE)
-                        .thenApply(ids -> problems.size() < MOST_PROBLEMS ? ids : List.of()),
-                ids -> page(noun, ids).thenAccept(found -> {
-                    found.forEach(problem -> problem.ifPresent(problems::add));
-                    done += ids.size();
-                    progress.accept(done);
-                }));
+                after -> {
+                    pageStart = after;
+                    return rows.idsAsStored(noun, after, Parallel.PAGE)
+                            .thenApply(ids -> problems.size() < MOST_PROBLEMS ? ids : List.of());
+                },
+                ids -> page(noun, ids)
+                        .thenCompose(found -> note(noun, ids, found))
+                        .thenRun(() -> {
+                            done += ids.size();
+                            progress.accept(done);
+                        }));
+    }
+
+    // A row may have expired since it was listed.
+    private CompletionStage<Void> note(String noun, List<String> ids, List<Optional<String>> found) {
+        if (found.stream().allMatch(Optional::isEmpty)) {
+            return CompletableFuture.allOf();
+        }
+        return rows.idsAsStored(noun, pageStart, 2 * Parallel.PAGE).thenAccept(remaining -> {
+            for (int i = 0; i < ids.size(); i++) {
+                if (remaining.contains(ids.get(i))) {
+                    found.get(i).ifPresent(problems::add);
+                }
+            }
+        });
     }
 
     // A byte that breaks a row's or an event's JSON fails the whole page. Its entities are then read one by one.
@@ -136,7 +157,7 @@ public final class Verify {
                 return;
             }
             long version = folded.version() + 1;
-            if (event.version() != version) {
+            if (!Tombstone.follows(folded.version(), event)) {
                 broken = "version " + version + " is missing from its history (found " + event.version() + ")";
             } else if (!Entities.chained(folded.hash(), event)) {
                 broken = "the hash of version " + version + " does not follow from what is recorded";
@@ -161,7 +182,8 @@ public final class Verify {
                     : (ObjectNode) Json.parseOwn(Json.text(entity.state()).getBytes(StandardCharsets.UTF_8));
             // A migration skips deleted rows, whose column may hold null or 0.
             noun.fields().stream()
-                    .filter(field -> entity.deleted() && field.evolution().fill() != null)
+                    .filter(field -> Tombstone.is(entity)
+                            || (entity.deleted() && field.evolution().fill() != null))
                     .forEach(field -> state.remove(field.name()));
             return new EntityState(
                     entity.version(), entity.createdAt(), entity.updatedAt(), entity.deleted(), state, entity.hash());

@@ -1,5 +1,6 @@
 package kontor.kernel.entity;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,7 @@ final class EarlierEffect {
         return store.applied(request.noun().name(), request.id(), request.key(), request.since())
                 .thenCompose(found -> {
                     if (found.isEmpty()) {
-                        return CompletableFuture.completedStage(Optional.empty());
+                        return refusalAfterPurge(store, request, state);
                     }
                     var event = found.get();
                     if (event.version() == state.version() && event.key().equals(request.key())) {
@@ -33,6 +34,31 @@ final class EarlierEffect {
                             .at(event.version() - 1)
                             .thenApply(before -> Optional.of(answer(request, before, event)));
                 });
+    }
+
+    /** Refuses a step of a run from before a purge if it would bring the entity back, or may repeat an effect. */
+    static CompletionStage<Optional<EntityAnswer>> refusalAfterPurge(
+            Store store, EntityRequest request, EntityState state) {
+        var asked = new Entities.Asked(request.key(), null, request.since());
+        boolean isAtRisk = Tombstone.is(state)
+                ? Entities.decide(request.noun(), request.id(), state, request.command(), asked)
+                        instanceof Decision.Happens
+                : !request.first()
+                        && state.createdAt() instanceof Instant created
+                        && !created.isBefore(request.since());
+        if (!isAtRisk) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return store.history(request.noun().name(), request.id(), 0, 1)
+                .thenApply(events -> events.stream()
+                        .filter(first -> Tombstone.of(first) == Tombstone.BARRING
+                                && !first.time().isBefore(request.since()))
+                        .findFirst()
+                        .map(purge -> new EntityAnswer.Refused(
+                                Code.ENTITY_PURGED,
+                                request.noun().name() + " '" + request.id() + "' was purged at " + purge.time()
+                                        + ", after this run began, so the run cannot write it; cancel the run, or send a new message",
+                                List.of())));
     }
 
     private static EntityAnswer answer(EntityRequest request, EntityState before, EntityEvent event) {

@@ -61,6 +61,7 @@ public final class Entities {
             case Update update -> update(noun, id, state, update, asked);
             case Delete _ ->
                 state.exists() ? happens(Kind.DELETED, state, current(state), asked) : missing(noun, id, state);
+            case EntityCommand.Purge purge -> purge(noun, id, state, purge, asked);
             case EntityCommand.WithoutRules(var then) -> unchecked(noun, id, state, then, asked);
             case EntityCommand.Require(var where) -> require(noun, id, state, where);
             case EntityCommand.Sequence(var commands) -> sequence(noun, id, state, commands, asked);
@@ -70,6 +71,17 @@ public final class Entities {
                         ? otherVersion(noun, id, state, version)
                         : unchecked(noun, id, state, then, asked);
         };
+    }
+
+    private static Decision purge(
+            NounModel noun, String id, EntityState state, EntityCommand.Purge purge, Asked asked) {
+        if (purge.version() != state.version() || !purge.updatedAt().equals(state.updatedAt())) {
+            return otherVersion(noun, id, state, purge.version());
+        }
+        var event = ((Decision.Happens)
+                        event(Kind.DELETED, state, purge.leaves().change(id), Json.object(), asked))
+                .event();
+        return new Decision.Happens(event, evolve(noun, state, event));
     }
 
     private static Decision require(NounModel noun, String id, EntityState state, JsonNode where) {
@@ -163,7 +175,7 @@ public final class Entities {
     }
 
     private static Decision missing(NounModel noun, String id, EntityState state) {
-        return state.deleted()
+        return state.deleted() && !Tombstone.is(state)
                 ? refused(
                         Code.ENTITY_DELETED,
                         noun.name() + " '" + id + "' was deleted (version " + state.version() + ")")
@@ -342,8 +354,9 @@ public final class Entities {
 
     /** The hash of an event: of its content and of the previous hash. */
     private static String chain(String before, long version, Instant time, Kind kind, ObjectNode change, Asked asked) {
+        // Only a purge is a deletion with a change. It begins a new chain.
         return Ids.hash(
-                before,
+                kind == Kind.DELETED && !change.isEmpty() ? "" : before,
                 Long.toString(version),
                 InstantText.of(time),
                 kind.word(),
@@ -389,6 +402,17 @@ public final class Entities {
 
     /** Returns the state after an event. */
     public static EntityState evolve(NounModel noun, EntityState state, EntityEvent event) {
+        if (Tombstone.of(event) instanceof Tombstone left) {
+            return left == Tombstone.NONE
+                    ? EntityState.NONE
+                    : new EntityState(
+                            event.version(),
+                            Instant.EPOCH,
+                            event.time(),
+                            true,
+                            normal(noun, event.change()),
+                            event.hash());
+        }
         var fields = switch (event.kind()) {
             case CREATED -> normal(noun, event.change());
             case UPDATED -> {

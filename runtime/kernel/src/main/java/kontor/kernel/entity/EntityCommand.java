@@ -2,6 +2,7 @@ package kontor.kernel.entity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +56,10 @@ public sealed interface EntityCommand {
     @ApiStatus.Internal
     record Prepare(EntityCommand command, String transaction, int coordinator, boolean waits)
             implements EntityCommand {}
+
+    /** Deletes the entity and its history; refused unless it was last written at this version and time. */
+    @ApiStatus.Internal
+    record Purge(Tombstone leaves, long version, Instant updatedAt) implements EntityCommand {}
 
     /**
      * A change of one field.

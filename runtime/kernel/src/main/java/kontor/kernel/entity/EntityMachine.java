@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -64,6 +65,7 @@ public final class EntityMachine {
     private Phase phase = new Phase.Ready();
     private int releases;
     private boolean stopping;
+    private boolean isSpent;
 
     /** Carries out the machine's decisions. Results come back through {@link #handle}, never from within these calls. */
     public interface Host {
@@ -227,6 +229,12 @@ public final class EntityMachine {
         }
     }
 
+    /** Whether it has purged its entity. The next machine starts from the store, so a purge is never folded with a later write. */
+    @ApiStatus.Internal
+    public boolean isSpent() {
+        return isSpent;
+    }
+
     /** Whether no caller waits for the entity. */
     public boolean isIdle() {
         return phase instanceof Phase.Ready && steps.isEmpty();
@@ -294,15 +302,25 @@ public final class EntityMachine {
         if (steps.preparing() != null && steps.arrival().isBefore(freedAt)) {
             host.waited(Duration.between(steps.arrival(), freedAt));
         }
-        // A transaction that is tried again has had no effect.
-        if (steps.preparing() == null && attempts.mustLook(state, request.key(), request.first(), request.since())) {
-            phase = new Phase.LookingUp();
-            var current = state;
-            call(store -> EarlierEffect.find(store, request, current)
-                    .thenApply(earlier -> new EntityInput.LookedUp(earlier.orElse(null))));
+        var current = state;
+        if (isSpent) {
+            finish(unavailable("it has just been purged"));
+        } else if (request.command() instanceof EntityCommand.Purge) {
+            decide(now);
+        } else if (Tombstone.is(state)) {
+            lookUp(store -> EarlierEffect.refusalAfterPurge(store, request, current));
+        } else if (steps.preparing() == null
+                && attempts.mustLook(state, request.key(), request.first(), request.since())) {
+            // A transaction that is tried again has had no effect, so it needs no look.
+            lookUp(store -> EarlierEffect.find(store, request, current));
         } else {
             decide(now);
         }
+    }
+
+    private void lookUp(Function<Store, CompletionStage<Optional<EntityAnswer>>> search) {
+        phase = new Phase.LookingUp();
+        call(store -> search.apply(store).thenApply(earlier -> new EntityInput.LookedUp(earlier.orElse(null))));
     }
 
     private void call(Function<Store, CompletionStage<EntityInput>> call) {
@@ -347,6 +365,7 @@ public final class EntityMachine {
 
     private void become(Stored stored) {
         state = stored.after();
+        isSpent = Tombstone.of(stored.event()) != null;
         host.publish(stored);
         UniqueValues.givenUp(noun, stored.before(), state)
                 .forEach(value -> host.durable()

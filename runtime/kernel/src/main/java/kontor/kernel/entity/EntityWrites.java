@@ -100,7 +100,7 @@ public record EntityWrites(Model model, LogicalClock clock, int shard, long epoc
     private static Plan withinLimits(Stored stored) {
         long write = WriteSizes.of(stored);
         // An entity of an earlier release may be larger, and can always be deleted.
-        if (write <= Limits.ENTITY || stored.after().deleted()) {
+        if (write <= Limits.ENTITY || !stored.after().exists()) {
             return new Plan.Change(stored);
         }
         var name = stored.noun() + " '" + stored.id() + "'";

@@ -36,7 +36,7 @@ final class IssuedInvoices {
     static @Nullable String objection(EntityState before, EntityEvent event, EntityState after) {
         var old = before.state();
         var invoice = after.state();
-        if (invoice == null) {
+        if (invoice == null || Tombstone.is(after)) {
             return null;
         }
         return switch (event.kind()) {

@@ -43,6 +43,12 @@ public final class Triggers {
             EntityEvent event,
             EntityState after,
             int depth) {
+        if (Tombstone.of(event) instanceof Tombstone left) {
+            return left == Tombstone.BARRING && before.exists()
+                    ? List.of(
+                            message(model, Names.PURGED, noun, id, event, Meaning.data(noun.name(), id), false, depth))
+                    : List.of();
+        }
         var caused = new ArrayList<Caused>();
         var type = noun.name() + "." + event.kind().word();
         var heard = model.isHeard(type);
@@ -133,10 +139,26 @@ public final class Triggers {
     /** Returns the id of the message of a type that the write of a version causes, if it causes one. */
     public static String messageId(Model model, String type, NounModel noun, String id, long version) {
         // Other nouns may have the same id, and the same message.
-        var what = type.equals(Meaning.TYPE) ? type + "/" + noun.name() : type;
+        var what = type.equals(Meaning.TYPE) || type.equals(Names.PURGED) ? type + "/" + noun.name() : type;
         var identity = what + "/" + id + "/" + version;
         var messageId = identity.length() <= 400 ? identity : what + "/" + Ids.hash(id) + "/" + version;
         return model.deployment().timeline().marked(messageId);
+    }
+
+    /** Returns the ids of all messages that the write of a version may have caused. */
+    @ApiStatus.Internal
+    public static Stream<String> messageIds(Model model, NounModel noun, String id, long version) {
+        var later = version == 1
+                ? Stream.<String>empty()
+                : Stream.of(noun.name() + ".updated", noun.name() + ".deleted", Names.PURGED);
+        var types = Stream.of(
+                        Stream.of(noun.name() + ".created"),
+                        later,
+                        model.triggers(noun.name()).stream().map(Trigger::name),
+                        model.watched(noun.name()).stream().map(field -> Model.written(noun.name(), field)),
+                        Stream.of(Meaning.TYPE).filter(_ -> Meaning.any(noun)))
+                .flatMap(some -> some);
+        return types.map(type -> messageId(model, type, noun, id, version));
     }
 
     /** Returns the types of the messages about a noun's entities that start rules. */

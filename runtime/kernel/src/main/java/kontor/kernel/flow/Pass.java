@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.run.RunRecord;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,6 +139,13 @@ public record Pass(
     public Pass reinstated(String start) {
         var alone = new Terms(terms.lane(), terms.priority(), null, start, terms.throttled(), terms.exclusive());
         return new Pass(run, rule, route, held, Status.QUEUED, alone, null, supersedes);
+    }
+
+    /** Returns the pass of a run that continues an attempt which began as {@code start}. */
+    @ApiStatus.Internal
+    public Pass continuing(String start) {
+        var rest = new Terms(terms.lane(), terms.priority(), null, start, false, terms.exclusive());
+        return new Pass(run, rule, route, held, status, rest, end, supersedes);
     }
 
     /** Returns a copy without the turn that it holds. */

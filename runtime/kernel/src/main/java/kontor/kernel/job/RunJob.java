@@ -1,5 +1,6 @@
 package kontor.kernel.job;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunRecord;
@@ -25,7 +26,11 @@ public record RunJob(
             Operation operation,
             RunSelection selection,
             int rate,
-            @Nullable String by) {}
+            @Nullable String by,
+            @Nullable Purge purge) {}
+
+    /** Makes a job select and purge entities instead. It applies its operation to the runs about them only if it {@code cancels}. */
+    public record Purge(String noun, JsonNode where, boolean cancels) {}
 
     /** Until this time, no other node continues the job. */
     public record Lease(String owner, Instant until) {}
@@ -75,7 +80,7 @@ public record RunJob(
     }
 
     /**
-     * A run as it was selected.
+     * A run as it was selected, or the id of an entity.
      *
      * @param operations the number of its manual operations
      * @param time when it ended, or else when it was to wake
@@ -89,6 +94,10 @@ public record RunJob(
         public static Item of(RunRecord run) {
             return new Item(
                     run.id(), run.operations().size(), run.state().ended() ? run.endedAt() : run.timerAt(), null);
+        }
+
+        public static Item ofEntity(String id) {
+            return new Item(id, 0, null, null);
         }
 
         public Item skippedFor(@Nullable String reason) {

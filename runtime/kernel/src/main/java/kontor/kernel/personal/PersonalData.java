@@ -200,7 +200,7 @@ public final class PersonalData {
                 commands.forEach(one -> all.setAll((ObjectNode) values(layout, id, one)));
                 yield all;
             }
-            case EntityCommand.Delete _, EntityCommand.Require _ -> Json.object();
+            case EntityCommand.Delete _, EntityCommand.Purge _, EntityCommand.Require _ -> Json.object();
         };
     }
 

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Refusal;
@@ -93,7 +94,9 @@ public final class GrantedWrites {
         }
         // The id of a deleted row stays with its owner, who keeps its history and may have references to it.
         var entity = Futures.await(store.entity(noun.name(), id)).orElse(EntityState.NONE);
-        if (entity.deleted() && grants.writable(noun).show(id, entity).state() == null) {
+        if (entity.deleted()
+                && !Tombstone.is(entity)
+                && grants.writable(noun).show(id, entity).state() == null) {
             throw new KontorException(
                     Code.ENTITY_EXISTS, "the id '" + id + "' of " + noun.name() + " is taken; use another one");
         }

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Meaning;
 import kontor.kernel.model.NounModel;
@@ -168,6 +169,9 @@ public final class RowScope {
 
     /** Returns an entity as the caller may see it. One that is outside the scope looks as if it had never existed, also if it is deleted. */
     public EntityState show(String id, EntityState entity) {
+        if (Tombstone.is(entity)) {
+            return EntityState.NONE;
+        }
         var state = entity.state();
         if (parts == null) {
             return entity;

@@ -211,4 +211,8 @@ public interface Gateway {
             this(rule, cron, zone, next, paused, List.of());
         }
     }
+
+    /** Refuses an operation while the cluster has a node that knows neither paused rules nor purged rows. */
+    @ApiStatus.Internal
+    default void requireUpgraded() {}
 }

@@ -1,6 +1,8 @@
 package kontor.kernel.port;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
@@ -42,6 +44,12 @@ public interface Maintenance {
     @ApiStatus.Internal
     default CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
         return CompletableFuture.allOf();
+    }
+
+    /** Returns since when a type with these names has been logged without a break, or all types if none is given; empty if it always is. Blocks. */
+    @ApiStatus.Internal
+    default Optional<Instant> loggedSince(List<String> names) {
+        return Optional.empty();
     }
 
     /** Rebuilds a noun's rows from its events, and returns the number of rows. Reports progress in rows. */

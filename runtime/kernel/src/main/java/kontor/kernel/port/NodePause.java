@@ -3,7 +3,10 @@ package kontor.kernel.port;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kontor.kernel.run.RunState;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The pause of all nodes of a store, and the list that a restore has left for it. Internal to the runtime. */
@@ -32,6 +35,16 @@ public interface NodePause {
     /** Returns why a call of a connector is switched off, as on a staging system; null if it may be made. */
     default @Nullable String refusalOfCall(String connector, String operation) {
         return null;
+    }
+
+    /** Returns the pauses of single rules as this node knows them, without blocking. */
+    default RulePauses rules() {
+        return RulePauses.NONE;
+    }
+
+    /** Changes them durably. The change may be applied more than once. Blocks. */
+    default RulePauses changeRules(UnaryOperator<RulePauses> change) {
+        throw new KontorException(Code.NOT_SUPPORTED, "this node cannot store the pause of a rule");
     }
 
     /** Ends the pause durably, if there is one. Blocks. */

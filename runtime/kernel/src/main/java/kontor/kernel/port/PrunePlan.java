@@ -12,7 +12,7 @@ import org.jetbrains.annotations.ApiStatus;
 @FunctionalInterface
 public interface PrunePlan {
     /** A message that a store offers for deletion. */
-    record Old(String type, String id, Instant accepted) {}
+    record Old(String type, String source, String id, Instant accepted) {}
 
     /** Only messages that arrived, and whose runs ended, before this time may go. */
     Instant before();

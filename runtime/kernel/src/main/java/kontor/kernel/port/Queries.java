@@ -65,6 +65,13 @@ public interface Queries extends HistorySource {
     /** Returns the ids of the matching rows after an id, in ascending order. */
     CompletionStage<List<String>> ids(String noun, Filter where, @Nullable String after, int limit);
 
+    /** Returns the ids of deleted and purged entities. They have no index, so a page may be empty and still have a cursor. */
+    @ApiStatus.Internal
+    default CompletionStage<Page<String>> deletedIds(String noun, @Nullable String cursor) {
+        return CompletableFuture.failedStage(
+                new KontorException(Code.NOT_SUPPORTED, "this store cannot list deleted entities"));
+    }
+
     /** Counts the matching rows. */
     CompletionStage<Long> count(String noun, Filter where);
 

@@ -223,6 +223,10 @@ public interface RunHost {
         /** The run waits for the first of several messages; all have the same step and end. */
         record AnyOf(List<Next> waits) implements Suspension {}
 
+        /** Its rule is paused. */
+        @ApiStatus.Internal
+        record Paused() implements Suspension {}
+
         /** The answer to a command takes long. */
         record Reply(int step) implements Suspension {}
 

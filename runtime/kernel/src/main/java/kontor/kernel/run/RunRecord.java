@@ -282,7 +282,7 @@ public record RunRecord(
     /** Whether its last attempt was interrupted, so that a step may have taken effect without being recorded. */
     public boolean wasInterrupted() {
         if (error == null || state == RunState.RUNNING) {
-            return state == RunState.RUNNING;
+            return state == RunState.RUNNING && !awaitsResumption();
         }
         return state == RunState.BLOCKED
                 ? Code.CHANGED_DURING_STEP.is(error.code())
@@ -314,6 +314,12 @@ public record RunRecord(
                 .filter(one -> one.operation() == Operation.CANCEL)
                 .toList()
                 .reversed();
+    }
+
+    /** Whether the pause of its rule has stopped the run between two steps, so that it has recorded all its effects. */
+    @ApiStatus.Internal
+    public boolean awaitsResumption() {
+        return state == RunState.RUNNING && error != null && Code.RULE_PAUSED.is(error.code());
     }
 
     /** Whether the run is a branch or row that has its result, and stays open because its parent may still compensate it. */

@@ -108,7 +108,7 @@ public final class WriteRule {
             case EntityCommand.Update _, EntityCommand.Require _, EntityCommand.Prepare _ -> 200;
             // The write follows its condition.
             case EntityCommand.Sequence(var commands) -> status(commands.get(1));
-            case EntityCommand.Delete _ -> 204;
+            case EntityCommand.Delete _, EntityCommand.Purge _ -> 204;
             case EntityCommand.WithoutRules(var then) -> status(then);
             case EntityCommand.IfVersion(var then, var _) -> status(then);
         };

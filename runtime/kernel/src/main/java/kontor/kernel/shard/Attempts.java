@@ -131,12 +131,20 @@ final class Attempts {
         }
         saveProgress(loaded, progress, now, out);
         // The command will have its effect, so its undo must be reached.
-        if (loaded.run.isCancelling() && !(reason instanceof Suspension.Reply && completion.windsDown(loaded.run))) {
+        if (loaded.run.isCancelling()
+                && !((reason instanceof Suspension.Reply || reason instanceof Suspension.Paused)
+                        && completion.windsDown(loaded.run))) {
             completion.endCancelled(loaded, Moment.of(now), out);
             return;
         }
-        advanced(loaded, out);
+        if (!(reason instanceof Suspension.Paused)) {
+            advanced(loaded, out);
+        }
         switch (reason) {
+            case Suspension.Paused _ -> {
+                runs.paused(loaded, now, out);
+                return;
+            }
             case Suspension.Sleep(var until) -> runs.suspendAs(loaded, Input.SLEEP, until, out);
             case Suspension.Next next -> await(loaded, List.of(next), out);
             case Suspension.AnyOf(var waits) -> await(loaded, waits, out);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kontor.kernel.Names;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Accepts messages and starts the runs of the rules that listen. */
 final class Inbox {
     /** The type of a tick's message. */
-    private static final String TICK = "kontor.tick";
+    private static final String TICK = Names.TICK;
 
     private final ShardContext context;
     private final RunWaiters waiters;

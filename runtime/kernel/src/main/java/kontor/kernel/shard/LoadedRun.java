@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +24,9 @@ final class LoadedRun {
 
     final Start start;
     long token;
+    /** Since when it has been ready to continue. */
+    Instant due;
+
     private final TreeSet<Integer> open = new TreeSet<>();
     private int last = -1;
     private StepKind lastKind = StepKind.UNKNOWN;
@@ -46,7 +50,8 @@ final class LoadedRun {
         this.run = run;
         this.message = message;
         this.steps = steps;
-        this.start = start;
+        this.start = start == Start.INTERRUPTED && run.awaitsResumption() ? Start.RETRY : start;
+        this.due = run.startedAt();
         steps.forEach(this::note);
     }
 

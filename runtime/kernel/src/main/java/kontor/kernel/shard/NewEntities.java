@@ -107,6 +107,7 @@ public final class NewEntities {
             case EntityCommand.Update update -> update.create();
             case EntityCommand.WithoutRules(var then) -> creates(then);
             case EntityCommand.Delete _,
+                    EntityCommand.Purge _,
                     EntityCommand.IfVersion _,
                     EntityCommand.Require _,
                     EntityCommand.Sequence _,

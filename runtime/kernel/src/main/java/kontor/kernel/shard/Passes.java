@@ -81,7 +81,7 @@ final class Passes {
         var rule = context.model().rule(loaded.run.rule());
         var status = pass == null ? Status.SUSPENDED : pass.status();
         if (status == Status.EXECUTING || status == Status.QUEUED || status == Status.ENDING) {
-            return status == Status.EXECUTING;
+            return status == Status.EXECUTING && !givesWayWhilePaused(loaded, now, out);
         }
         if (pass == null
                 || status != Status.ADMITTED
@@ -94,6 +94,10 @@ final class Passes {
         if (pass.status() != Status.ADMITTED) {
             return false;
         }
+        if (context.isPaused(loaded.run.rule())) {
+            setAside(pass, now, out);
+            return false;
+        }
         if (lacksMemory || context.holds(loaded.run.rule())) {
             // Its permits stay unused. A throttle would otherwise give out more, and all those runs would start
             // together.
@@ -104,6 +108,31 @@ final class Passes {
         passes.release(pass, kept, true, now, out);
         passes.save(pass.holding(kept, Status.EXECUTING), out);
         return true;
+    }
+
+    private boolean sharesLimits(Pass pass) {
+        return context.model().rule(pass.rule()) instanceof RuleModel rule
+                && rule.flow().group() != null;
+    }
+
+    // Other rules must not wait for its permits. Without them its route is not current, so it is planned again later.
+    private void setAside(Pass pass, Instant now, Out out) {
+        var kept = pass.route().stream()
+                .filter(stage -> stage.gate().isTurn() || !sharesLimits(pass))
+                .toList();
+        passes.release(pass, kept, false, now, out);
+        passes.save(pass.holding(kept, Status.ADMITTED), out);
+        admitted.remove(pass.run());
+        reads.defer(pass.run());
+    }
+
+    /** Takes the permits of shared limits from a run that a pause has stopped, and returns whether it had any. */
+    boolean givesWayWhilePaused(LoadedRun loaded, Instant now, Out out) {
+        if (passes.of(loaded.run.id()) instanceof Pass pass && sharesLimits(pass) && context.isPaused(pass.rule())) {
+            setAside(pass.continuing(loaded.start.name()), now, out);
+            return true;
+        }
+        return false;
     }
 
     private Pass plan(

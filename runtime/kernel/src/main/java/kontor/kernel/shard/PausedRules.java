@@ -14,7 +14,8 @@ public final class PausedRules {
 
     private PausedRules() {}
 
-    static boolean holds(String rule) {
+    /** Whether a rule can be paused. */
+    public static boolean holds(String rule) {
         return !RUNNING.contains(rule);
     }
 

@@ -101,13 +101,16 @@ public final class RunLifecycle {
                 && run.state() == RunState.REFUSED
                 && BatchSteps.isInBatch(steps)
                 && !run.endedWithItsPerson();
-        return leavesBatch || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
+        return leavesBatch
+                || (operation == Operation.NEWEST && run.awaitsResumption())
+                || (allows(run.state(), Input.of(operation)) && !lacksTimeout);
     }
 
     /** Whether a manual operation applies to at least some runs in a state. */
     @ApiStatus.Internal
     public static boolean mayAllow(RunState state, Operation operation) {
         return allows(state, Input.of(operation))
+                || (operation == Operation.NEWEST && state == RunState.RUNNING)
                 || (operation == Operation.UNDO && state == RunState.CANCELLED)
                 || (operation == Operation.CANCEL && state == RunState.REFUSED);
     }

@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -70,6 +71,11 @@ final class RunQueue {
             case MEMORY_TO_ANSWER -> place.lane.rule.answering == 0 || hasMemory(place.lane.rule);
             case MEMORY_AND_PACE -> hasMemory(place.lane) && keepsPace(place.lane, line);
         };
+    }
+
+    /** Whether a run waits for its rule to be resumed, or for the rate of that resumption. */
+    boolean isPaused(Place place) {
+        return context.isPaused(place.lane.rule.name) || context.paces(place.lane.rule.name, place.due);
     }
 
     boolean hasMemory(String rule) {
@@ -186,7 +192,7 @@ final class RunQueue {
                 .filter(one -> one.stage == Stage.STORED)
                 .toList()) {
             long bytes = place.bytes == 0 ? predecessor.bytes : place.bytes;
-            if (bytes == 0 || !mayWaitInMemory(lane, bytes)) {
+            if (bytes == 0 || isPaused(place) || !mayWaitInMemory(lane, bytes)) {
                 return;
             }
             read(place, Stage.AHEAD, bytes, out);
@@ -217,6 +223,12 @@ final class RunQueue {
             noteFlood(key.rule());
         }
         for (var place = next(line); place != null; place = next(line)) {
+            if (context.paces(key.rule(), place.due)) {
+                if (!context.takeFromRate(key.rule())) {
+                    return;
+                }
+                place.due = Instant.MAX;
+            }
             line.stalled = 0;
             line.overdue = Math.max(0, line.overdue - 1);
             line.lanes.putLast(place.lane, Objects.requireNonNull(line.lanes.get(place.lane)));

@@ -24,10 +24,14 @@ import kontor.kernel.shard.Turns.Lane;
 import kontor.kernel.shard.Turns.Need;
 import kontor.kernel.shard.Turns.Place;
 import kontor.kernel.shard.Turns.Stage;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** The runs that a shard has in memory: starts each when it has its permits and its turn, and lets it leave again. */
 final class Runs {
+    private static final Refused PAUSED =
+            new Refused(Code.RULE_PAUSED, "its rule was paused; it continues when the rule is resumed");
+
     private final ShardContext context;
     private final Backlog timers;
     private final Backlog answers;
@@ -97,6 +101,10 @@ final class Runs {
         return turns.find(run) instanceof Place place && place.stage.isQueued();
     }
 
+    boolean hasTurn(String run) {
+        return turns.find(run) instanceof Place place && place.hasTurn();
+    }
+
     /** Returns how the previous attempt of a queued run has ended, which its record does not show. */
     Start startOf(String run, Start otherwise) {
         return turns.find(run) instanceof Place place && place.stage.isQueued() && place.start != null
@@ -123,9 +131,38 @@ final class Runs {
 
     /** Returns the record of a run that continues. It tells a recovery if the run had given up its turn, and another has it. */
     RunRecord marked(RunRecord stored, RunRecord run, Instant now) {
+        var rule = context.model().ruleOf(run);
+        if (stored.state().ended()
+                && context.isPaused(run.rule())
+                && takesTurns(run, rule)
+                && !passes.controls(run, rule)) {
+            return run.until(RunState.RUNNING, goesAhead(run) ? null : run.startedAt());
+        }
         var since = stored.state() == RunState.RUNNING ? stored.wakeAt() : now;
         return run.until(
                 RunState.RUNNING, since != null && !table.has(run.id()) && isBehindAnother(run) ? since : null);
+    }
+
+    /**
+     * Queues a retry before the later runs that a pause holds, so that its message does not overwrite their work. Returns false if it stays
+     * behind one that is halfway through its turn.
+     */
+    private boolean goesAhead(RunRecord run) {
+        var place = join(run.id(), run.rule(), run.subject(), true);
+        var order = place.lane.order;
+        var head = order.getFirst();
+        boolean isHeadLater = !head.began.isBefore(run.startedAt());
+        if (isHeadLater && head.isUntouched && head.stage == Stage.READY) {
+            order.addFirst(place);
+            queue.store(head);
+            return true;
+        }
+        var earlier = order.stream()
+                .takeWhile(one -> one != place && (one == head || one.began.isBefore(run.startedAt())))
+                .toList();
+        order.addFirst(place);
+        earlier.reversed().forEach(order::addFirst);
+        return !isHeadLater;
     }
 
     private boolean isBehindAnother(RunRecord run) {
@@ -165,6 +202,7 @@ final class Runs {
         }
         if (place == null) {
             place = join(loaded.run.id(), loaded.run.rule(), loaded.run.subject(), takesTurns);
+            place.began = loaded.run.startedAt();
         } else if (!takesTurns) {
             handOn(place, out);
         }
@@ -215,23 +253,37 @@ final class Runs {
         place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
         place.bytes = loaded.bytes();
         place.start = loaded.start;
+        place.isUntouched = loaded.steps.isEmpty() && loaded.start != Start.INTERRUPTED;
         place.isPastGates |= table.has(place.run);
+        place.due = place.due.isAfter(loaded.due) ? place.due : loaded.due;
         var hasTurn = place.hasTurn();
         var stays = hasTurn
                 ? before == Stage.GRANTED || queue.hasRoom(place)
                 : (before == Stage.AHEAD || place.lane.queued == 0) && queue.mayWaitInMemory(place.lane, place.bytes);
-        if (!stays || waitsForGates || context.holds(loaded.run.rule())) {
-            queue.store(place);
+        if (!stays || waitsForGates || context.holds(loaded.run.rule()) || queue.isPaused(place)) {
+            store(loaded, place, out);
             return;
+        }
+        if (loaded.run.awaitsResumption()) {
+            moved(loaded, loaded.run.withError(null), null, out);
         }
         place.isPastGates = true;
         place.isNew = false;
+
         loadedRuns.put(place.run, loaded);
         if (hasTurn) {
             start(loaded, out);
         } else {
             queue.move(place, Stage.LOADED);
         }
+    }
+
+    // Without the mark, a restart would take the run for interrupted, and keep it on the code that is being repaired.
+    private void store(LoadedRun loaded, Place place, Out out) {
+        if (queue.isPaused(place) && loaded.start != Start.INTERRUPTED && !loaded.run.awaitsResumption()) {
+            moved(loaded, loaded.run.withError(PAUSED), null, out);
+        }
+        queue.store(place);
     }
 
     private static boolean isThrottled(@Nullable RuleModel rule) {
@@ -259,10 +311,11 @@ final class Runs {
         var place = Objects.requireNonNull(turns.find(loaded.run.id()));
         if (context.holds(loaded.run.rule())) {
             loadedRuns.remove(place.run);
-            queue.store(place);
+            store(loaded, place, out);
             return;
         }
         queue.move(place, Stage.EXECUTING);
+        place.isUntouched = false;
         if (loaded.run.lacksTurn()) {
             moved(loaded, loaded.run.in(RunState.RUNNING), null, out);
         }
@@ -291,6 +344,34 @@ final class Runs {
             } else if (loaded != null && behindCommit.remove(run)) {
                 start(loaded, out);
             }
+        }
+    }
+
+    // --- pausing
+
+    /** Marks the runs of a rule that wait for their turn. Those that execute stop by themselves. */
+    void pause(String rule, Out out) {
+        for (var place : turns.placesOf(rule)) {
+            place.due = Instant.MIN;
+            if (place.stage == Stage.LOADED && loadedRuns.remove(place.run) instanceof LoadedRun loaded) {
+                store(loaded, place, out);
+                out.boundary();
+            } else if (place.stage.isQueued() && (place.start != Start.INTERRUPTED || table.has(place.run))) {
+                reads.answered(place.run);
+            }
+        }
+    }
+
+    /** Leaves a run in the store that has stopped before a step. It keeps its turn. */
+    void paused(LoadedRun loaded, Instant now, Out out) {
+        var place = Objects.requireNonNull(turns.find(loaded.run.id()));
+        unload(loaded, now, out);
+        passes.tellParent(loaded, now, out);
+        if (passes.givesWayWhilePaused(loaded, now, out)) {
+            forget(place.run, out);
+            suspendAs(loaded, Input.WAIT, null, out);
+        } else {
+            store(loaded, place, out);
         }
     }
 
@@ -459,6 +540,8 @@ final class Runs {
                     !run.isRow() && (rule == null || !rule.options().parallel()));
             place.start = run.state() == RunState.RUNNING ? Start.INTERRUPTED : null;
             place.isPastGates = table.has(run.id());
+            place.due = run.startedAt();
+            place.began = run.startedAt();
             queue.store(place);
         } else if (run.state() == RunState.RETRYING
                 && !run.isRow()

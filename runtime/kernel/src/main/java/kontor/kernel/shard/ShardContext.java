@@ -1,12 +1,15 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.RulePauses;
 import kontor.kernel.run.RunRecord;
+import org.jspecify.annotations.Nullable;
 
 /** The values that all parts of one shard share. Only the release and the pause change. */
 final class ShardContext {
@@ -17,6 +20,8 @@ final class ShardContext {
     private final Guard guard;
     private Model model;
     private boolean paused;
+    private RulePauses pauses = RulePauses.NONE;
+    private @Nullable ResumeRates rates;
     private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
     ShardContext(int shard, int shards, Model model, DoubleSupplier jitter, LogicalClock clock, Guard guard) {
@@ -52,9 +57,34 @@ final class ShardContext {
         paused = next;
     }
 
-    /** Whether the runs of a rule must wait until the node is resumed. */
+    /** Whether the runs of a rule must wait until it or the node is resumed. */
     boolean holds(String rule) {
-        return paused && PausedRules.holds(rule);
+        return (paused && PausedRules.holds(rule)) || isPaused(rule);
+    }
+
+    boolean isPaused(String rule) {
+        return pauses.holds(model, rule);
+    }
+
+    /** Returns the previous pauses. */
+    RulePauses follow(RulePauses next, ResumeRates shared) {
+        var before = pauses;
+        pauses = next;
+        rates = shared;
+        return before;
+    }
+
+    /** Whether a run that has been due since a time was held by a pause that has ended with a rate. */
+    boolean paces(String rule, Instant due) {
+        return pauses.of(model, rule) instanceof RulePauses.Pause pause
+                && pause.rate() != null
+                && !due.isAfter(pause.last().at());
+    }
+
+    /** Returns whether that rate lets another run continue now, and counts it if so. */
+    boolean takeFromRate(String rule) {
+        var pause = pauses.of(model, rule);
+        return rates == null || pause == null || pause.rate() == null || rates.take(rule, pause.rate());
     }
 
     /** Draws a number from 0 to 1. */

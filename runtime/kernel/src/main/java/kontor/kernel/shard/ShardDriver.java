@@ -6,9 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +118,14 @@ public final class ShardDriver {
             machine.deploy(model, now, decided);
         }
         return isNew;
+    }
+
+    /** Follows the pauses of single rules. Resumed runs continue with the next command. */
+    @ApiStatus.Internal
+    public void follow(RulePauses pauses, ResumeRates rates) {
+        if (!stopping) {
+            machine.follow(pauses, rates, decided);
+        }
     }
 
     /** Follows the pause of the node. */

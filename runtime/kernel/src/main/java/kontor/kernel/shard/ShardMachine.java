@@ -16,6 +16,7 @@ import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.port.WriteSizes;
@@ -265,6 +266,25 @@ public final class ShardMachine {
         answers.addDeferred();
         ticks.recover(now, out);
         beginDue(now, out);
+    }
+
+    /** Takes the pauses of single rules before the recovery. */
+    @ApiStatus.Internal
+    public void startWith(RulePauses pauses, ResumeRates rates) {
+        context.follow(pauses, rates);
+    }
+
+    /** Follows a change of those pauses. */
+    void follow(RulePauses pauses, ResumeRates rates, Out out) {
+        var before = context.follow(pauses, rates);
+        if (!before.byRule().equals(pauses.byRule())) {
+            pauses.paused().stream()
+                    .filter(rule -> !before.paused().contains(rule))
+                    .forEach(rule -> runs.pause(rule, out));
+            if (!pauses.paused().containsAll(before.paused())) {
+                answers.addDeferred();
+            }
+        }
     }
 
     /** Handles a command, and adds the decisions to {@code out}. */

@@ -3,6 +3,7 @@ package kontor.kernel.shard;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.message.Outcome.Done;
@@ -81,7 +82,9 @@ final class SuspendedRuns {
     /** Recovers a run without reading it. */
     void recover(ListedRun run, Out out) {
         runs.restore(run, context.model().rule(run.rule()));
-        if (run.isCancelling()) {
+        // The run of a paused rule may have permits that others need, or a turn that it could give to a retry.
+        if (run.isCancelling()
+                || (run.state() == RunState.RUNNING && context.isPaused(run.rule()) && runs.hasTurn(run.id()))) {
             reads.answered(run.id());
         }
         if (run.wakeAt() != null) {
@@ -111,7 +114,11 @@ final class SuspendedRuns {
         if (!entering.equals(active.run())) {
             out.event(new ShardEvent.Moved(entering));
         }
-        runs.enter(new LoadedRun(entering, active.message(), active.steps(), start), now, out);
+        var loaded = new LoadedRun(entering, active.message(), active.steps(), start);
+        loaded.due = active.run().state().ended()
+                ? now
+                : Objects.requireNonNullElse(active.run().wakeAt(), loaded.due);
+        runs.enter(loaded, now, out);
     }
 
     /** Starts another attempt. */

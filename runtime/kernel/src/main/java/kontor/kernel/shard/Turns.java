@@ -1,7 +1,10 @@
 package kontor.kernel.shard;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +102,13 @@ final class Turns {
 
         boolean isPastGates;
         boolean isNew;
+        /** Since when it has been ready; the end of time once the rate of a resumption has let it pass. */
+        Instant due = Instant.MIN;
+
+        /** When it began; the start of time for a retry that has gone ahead of held runs. */
+        Instant began = Instant.MIN;
+        /** Whether it is known to have taken no step, so that it loses nothing with its turn. */
+        boolean isUntouched;
         /** How its previous attempt ended; null if its record says so. */
         LoadedRun.@Nullable Start start;
 
@@ -125,6 +135,14 @@ final class Turns {
     @Nullable
     Place find(String run) {
         return places.get(run);
+    }
+
+    /** Returns the places of a rule, under its first name. */
+    List<Place> placesOf(String rule) {
+        return places.values().stream()
+                .filter(place -> place.lane.rule.name.equals(rule))
+                .sorted(Comparator.comparing(place -> place.run))
+                .toList();
     }
 
     OfRule rule(String name) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.model.Json;
@@ -15,6 +16,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.NodePause;
+import kontor.kernel.port.RulePauses;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.spi.Code;
@@ -111,5 +113,15 @@ public final class RaisedSeries implements NodePause {
     @Override
     public Listing abandoned(long after, int limit) {
         return pause.abandoned(after, limit);
+    }
+
+    @Override
+    public RulePauses rules() {
+        return pause.rules();
+    }
+
+    @Override
+    public RulePauses changeRules(UnaryOperator<RulePauses> change) {
+        return pause.changeRules(change);
     }
 }

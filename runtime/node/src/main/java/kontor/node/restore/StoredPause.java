@@ -2,12 +2,16 @@ package kontor.node.restore;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import kontor.kernel.port.NodePause;
+import kontor.kernel.port.RulePauses;
 import kontor.pekko.PekkoNode;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +31,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private volatile State state = State.NEVER;
     private volatile @Nullable Thread follower;
     private volatile StagingCalls calls = StagingCalls.UNLIMITED;
+    private volatile RulePauses rules = RulePauses.NONE;
     private long number;
 
     /** Reads the pause. Blocks. */
@@ -48,6 +53,10 @@ public final class StoredPause implements NodePause, AutoCloseable {
                     "{} the node is paused: no rule, schedule or delivery runs until ./kontor resume",
                     Code.NODE_PAUSED);
         }
+        pause.rules
+                .paused()
+                .forEach(rule -> LOG.warn(
+                        "{} the rule {} is paused until ./kontor resume --rule {}", Code.RULE_PAUSED, rule, rule));
         if (clustered) {
             pause.follow();
         }
@@ -80,6 +89,31 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     @Override
+    public RulePauses rules() {
+        return rules;
+    }
+
+    @Override
+    public RulePauses changeRules(UnaryOperator<RulePauses> change) {
+        RulePauses changed;
+        try {
+            changed = storedRules().update(change);
+        } finally {
+            // A write that has failed may have been stored.
+            read();
+        }
+        if (follower != null) {
+            // The caller relies on the other nodes, too.
+            LockSupport.parkNanos(POLL.multipliedBy(3).dividedBy(2).toNanos());
+        }
+        return changed;
+    }
+
+    private JournalDocument<RulePauses> storedRules() {
+        return new JournalDocument<>(journal, JournalName.RULE_PAUSES.text(), RulePauses.class, RulePauses.NONE);
+    }
+
+    @Override
     public Listing abandoned(long after, int limit) {
         return list.read(after, limit);
     }
@@ -103,6 +137,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     private synchronized void read() {
+        rules = storedRules().read();
         versions().newerThan(number).ifPresent(later -> {
             state = later.value();
             number = later.number();

@@ -98,6 +98,28 @@ class ConsolePagesTest {
     }
 
     @Test
+    void aPausedRuleHasABannerAndAPurgeShowsItsEffectFirst() {
+        try (var window = console.open()) {
+            var page = window.go("rules");
+            page.onDialog(dialog -> dialog.accept());
+            page.locator("tr").filter(hasText("Desk.print")).getByText("Pause").click();
+            var banner = page.locator(".paused-node");
+            assertThat(banner).containsText("Desk.print");
+            banner.getByText("Resume").click();
+            assertThat(banner).hasCount(0);
+
+            window.go("retention");
+            page.getByLabel("Entities of").selectOption("Usage");
+            page.getByText("Show the effect").click();
+            assertThat(page.getByText("the condition is empty")).isVisible();
+            page.getByLabel("All rows").check();
+            page.getByText("Show the effect").click();
+            page.getByText("Purge these").click();
+            assertThat(page.locator(".jobs")).containsText("completed");
+        }
+    }
+
+    @Test
     void anIdWithSlashesMayBeTypedAsItIs() {
         console.signup(fresh("slash"), "Ada", "");
         var delivery = "/events?type=Delivery.created&limit=1";

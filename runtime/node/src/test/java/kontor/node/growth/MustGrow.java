@@ -6,6 +6,7 @@ enum MustGrow {
             "All",
             "Counts, sums, downloads, jobs, `each` and semantic searches",
             "They read every row that matches their condition."),
+    PURGES("All", "A purge, and a retention period", "They look at each id for deleted entities, which have no index."),
     NO_INDEX("All", "A condition or an order that no index covers", "The store has to look at each row."),
     WHOLE("All", "`/verify`, and an entity's `/replay`", "They check every event."),
     NOUNS("Embedded, PostgreSQL", "`/db`", "It counts the rows of every noun."),

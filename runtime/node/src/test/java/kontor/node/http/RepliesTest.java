@@ -201,6 +201,14 @@ class RepliesTest {
         get(job + "/skipped");
         post(job + "/stop", "");
         get("/jobs");
+        post("/rules/{rule=Stalls.yearly}/pause", "");
+        post("/rules/{rule=Stalls.yearly}/resume?rate=5", "");
+        get("/rules/pauses");
+        get("/purge/{noun=Account}?all=true");
+        post("/purge/{noun=Usage}?all=true", "");
+        get("/retention/{name=Usage}?keep=90d");
+        post("/retention/{name=Usage}?keep=90d&confirm=true", "");
+        get("/retention");
     }
 
     private static void schedules() {

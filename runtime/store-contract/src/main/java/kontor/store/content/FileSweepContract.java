@@ -20,7 +20,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.archive.Item;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.file.NewFile;
+import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.port.Futures;
 import kontor.store.archive.StoreArchive;
 import kontor.store.archive.StoreFiller;
@@ -322,5 +326,34 @@ public abstract class FileSweepContract {
                         .filter(item -> !(item instanceof Item.Table))
                         .toList());
         return store;
+    }
+
+    @Test
+    void aFileGoesWithTheLastHistoryThatRefersToIt() {
+        try (var store = empty()) {
+            store.adopt(List.of(StoreFixtures.THING));
+            var files = files(store);
+            var file = upload(files);
+            var model = ModelBuilder.build(List.of(), List.of(), _ -> "");
+            var rows = Stream.of("a", "b")
+                    .map(id -> StoreFixtures.created(id, "{'id':'x','name':'" + file + "'}", 1))
+                    .toList();
+            rows.stream().map(Stored::shard).distinct().forEach(shard -> Futures.await(store.own(shard)));
+            for (var row : rows) {
+                References.in(row, model).forEach(files::record);
+                Futures.await(store.write(row));
+            }
+
+            var deleted = new ArrayList<>(List.of(sweepAt(store, LATER)));
+            for (var row : rows) {
+                assertThat(files.release(file)).isTrue();
+                var purge = new EntityCommand.Purge(
+                        Tombstone.BARRING, 1, row.event().time());
+                Futures.await(store.write(StoreFixtures.stored(StoreFixtures.THING, row.id(), row.after(), purge, 2)));
+                deleted.add(sweepAt(store, LATER));
+            }
+
+            assertThat(deleted).containsExactly(0, 0, 1);
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -119,7 +120,15 @@ final class SqliteEntities implements EntityRows {
         var last = lag.entity(table, id);
         return last == null
                 ? readers.readWithoutWaiting(db -> EntityQueries.entity(db, table, id))
-                : CompletableFuture.completedStage(Optional.of(last.afterIn(table.noun())));
+                : CompletableFuture.completedStage(
+                        Optional.of(last.afterIn(table.noun())).filter(entity -> entity.version() > 0));
+    }
+
+    @Override
+    public CompletionStage<List<Map.Entry<String, Boolean>>> deletions(String noun, @Nullable String after, int limit) {
+        var sql = "SELECT id, _deleted FROM " + nouns.get(noun).relation() + " WHERE id > ? ORDER BY id LIMIT ?";
+        return readers.read(db ->
+                db.list(sql, row -> Map.entry(row.getString(1), row.getBoolean(2)), after == null ? "" : after, limit));
     }
 
     @Override

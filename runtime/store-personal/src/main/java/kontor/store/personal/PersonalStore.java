@@ -458,6 +458,13 @@ public final class PersonalStore extends ForwardingStore {
 
     // --- vectors
 
+    /** Deletes the encrypted embedding of a purged entity. Blocks. */
+    public void deleteVector(String noun, String id, long version) {
+        if (vectorsOf(noun) instanceof PersonalVectors vectors) {
+            vectors.deleteUpTo(id, version);
+        }
+    }
+
     @Override
     public CompletionStage<Void> embed(String noun, String id, long version, float[] vector) {
         var vectors = vectorsOf(noun);

@@ -58,6 +58,10 @@ final class PersonalVectors {
         return JournalName.VECTOR.of(noun.firstName() + "|" + id);
     }
 
+    void deleteUpTo(String id, long version) {
+        await(store.plain().deleteSnapshots(actor(id), new PlainJournal.Bounds(0, version, 0, Long.MAX_VALUE)));
+    }
+
     void embed(String id, long version, float[] vector, EntitySealer entities) {
         Vectors.check(vector);
         var entity = await(store.entity(noun.name(), id)).orElse(EntityState.NONE);

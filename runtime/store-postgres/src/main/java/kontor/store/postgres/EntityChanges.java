@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 
 /** The {@link Changes} of entities: their events, their rows, and the vectors of those that are deleted. */
@@ -11,12 +12,27 @@ final class EntityChanges {
     private final Unnest events = new Unnest("version bigint, noun int, step int, time numeric, id text, kind text,"
             + " change text, cause text, run text, request text, hash text");
     private final Unnest deleted = new Unnest("noun int, id text");
+    private final Unnest purged = new Unnest("noun int, id text");
     private final Map<Integer, OfTable> tables = new TreeMap<>();
 
-    private record OfTable(NounTable table, Map<String, RowChange> rows) {}
+    private record OfTable(NounTable table, Map<String, RowChange> rows, Unnest purged) {}
 
     void add(NounTable table, Stored stored) {
         var event = stored.event();
+        var own = tables.computeIfAbsent(
+                table.number(), _ -> new OfTable(table, new TreeMap<>(), new Unnest("id text, version bigint")));
+        if (Tombstone.of(event) instanceof Tombstone left) {
+            // An update would leave the values in the columns of earlier releases.
+            if (stored.before().version() > 0) {
+                own.purged().add(stored.id(), stored.before().version());
+                purged.add(table.number(), stored.id());
+            }
+            if (left == Tombstone.NONE) {
+                deleted.add(table.number(), stored.id());
+                return;
+            }
+            own.rows().put(stored.id(), new RowChange(stored.id(), 0).put(table, stored.afterIn(table.noun())));
+        }
         events.add(
                 event.version(),
                 table.number(),
@@ -29,8 +45,7 @@ final class EntityChanges {
                 event.key().run(),
                 event.key().hash(),
                 event.hash());
-        tables.computeIfAbsent(table.number(), _ -> new OfTable(table, new TreeMap<>()))
-                .rows()
+        own.rows()
                 .computeIfAbsent(
                         stored.id(), id -> new RowChange(id, stored.before().version()))
                 .apply(table, stored);
@@ -40,7 +55,12 @@ final class EntityChanges {
     }
 
     void addTo(Changes changes) {
+        changes.add("DELETE FROM {schema}.event e USING ", purged, " WHERE e.noun = u.noun AND e.id = u.id");
         for (var one : tables.values()) {
+            changes.addExactly(
+                    "DELETE FROM " + one.table().relation() + " t USING ",
+                    one.purged(),
+                    " WHERE t.id = u.id AND t._version = u.version");
             var added = one.rows().values().stream().filter(RowChange::isNew).toList();
             var updated =
                     one.rows().values().stream().filter(row -> !row.isNew()).toList();

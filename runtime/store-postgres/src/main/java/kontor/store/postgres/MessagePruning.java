@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Scans the old messages of one type after another, in the index of their times. Several nodes may prune at once. */
 final class MessagePruning implements OldMessages<Long> {
-    private record Old(long position, BigDecimal accepted, String id) {}
+    private record Old(long position, BigDecimal accepted, String id, String source) {}
 
     private final Reads reads;
     private final Epochs epochs;
@@ -47,7 +47,8 @@ final class MessagePruning implements OldMessages<Long> {
                     for (var one : found) {
                         offered.put(
                                 one.position(),
-                                new PrunePlan.Old(types.getFirst(), one.id(), Times.instant(one.accepted())));
+                                new PrunePlan.Old(
+                                        types.getFirst(), one.source(), one.id(), Times.instant(one.accepted())));
                     }
                     last = found.size() < limit ? null : found.getLast();
                     if (last == null) {
@@ -61,11 +62,11 @@ final class MessagePruning implements OldMessages<Long> {
     }
 
     private List<Old> old(Session session, String type, int limit) throws SQLException {
-        var from = Objects.requireNonNullElse(last, new Old(0, Times.of(Instant.MIN), ""));
+        var from = Objects.requireNonNullElse(last, new Old(0, Times.of(Instant.MIN), "", ""));
         return session.query(
-                "SELECT position, accepted, id FROM {schema}.message WHERE type = ? AND (accepted, position) > (?, ?)"
+                "SELECT position, accepted, id, source FROM {schema}.message WHERE type = ? AND (accepted, position) > (?, ?)"
                         + " AND accepted < ? AND NOT pending ORDER BY accepted, position LIMIT ?",
-                row -> new Old(row.getLong(1), row.getBigDecimal(2), Session.text(row, 3)),
+                row -> new Old(row.getLong(1), row.getBigDecimal(2), Session.text(row, 3), Session.text(row, 4)),
                 type,
                 from.accepted(),
                 from.position(),

@@ -128,6 +128,16 @@ final class PostgresEntities implements EntityRows {
     }
 
     @Override
+    public CompletionStage<List<Map.Entry<String, Boolean>>> deletions(String noun, @Nullable String after, int limit) {
+        var sql = Sql.of(
+                "SELECT id, _deleted FROM " + nouns.get(noun).relation() + " WHERE TRUE",
+                Sql.and("id > ", after),
+                " ORDER BY id LIMIT ",
+                Sql.value(limit));
+        return reads.plain(session -> session.indexed(sql, row -> Map.entry(Session.text(row, 1), row.getInt(2) != 0)));
+    }
+
+    @Override
     public CompletionStage<List<String>> allIds(String noun, @Nullable String after, int limit) {
         var table = nouns.get(noun);
         return reads.plain(session -> updates(session, table, after, limit).stream()

@@ -98,7 +98,7 @@ final class ShardAccess implements RowAccess<SQLException> {
     public void putEntity(Stored stored, boolean overwritten) {
         var table = known.table(stored.noun());
         known.versions.put(
-                new Known.Entity(table.number(), stored.id()), stored.event().version());
+                new Known.Entity(table.number(), stored.id()), stored.after().version());
         changes.entities.add(table, stored);
     }
 

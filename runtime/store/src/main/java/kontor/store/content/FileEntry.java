@@ -36,7 +36,7 @@ record FileEntry(
         BEGUN,
         /** It stays while it has a holder. */
         HELD,
-        /** A history refers to it, so it stays unless it is forgotten. */
+        /** A history refers to it, so it stays unless it is forgotten or purged. Without holders, its entities are unknown. */
         KEPT,
         /** Nobody may use it, and its content is being deleted. */
         DELETING,
@@ -65,6 +65,13 @@ record FileEntry(
         return state == State.HELD || state == State.KEPT;
     }
 
+    /** Returns the entry of a file whose holders the sweep is to check again, if they are known. */
+    FileEntry released(Instant now) {
+        return state == State.KEPT && !holders.isEmpty()
+                ? new FileEntry(State.HELD, content, description, uploader, now, nouns, verbs, holders)
+                : usedAt(now);
+    }
+
     FileEntry usedAt(Instant time) {
         return state == State.HELD && time.isAfter(used)
                 ? new FileEntry(state, content, description, uploader, time, nouns, verbs, holders)
@@ -79,6 +86,10 @@ record FileEntry(
         var all = new ArrayList<>(holders);
         references.holders().forEach(holder -> holder.addTo(all));
         var isKept = state == State.KEPT || references.isInHistory() || all.size() > MAX_HOLDERS;
+        var entities = all.stream().filter(Holder::namesEntity).toList();
+        boolean areKnown =
+                entities.size() <= MAX_HOLDERS && (state == State.KEPT ? !holders.isEmpty() : references.isInHistory());
+        var ofKept = areKnown ? entities : List.<Holder>of();
         var next = new FileEntry(
                 isKept ? State.KEPT : state,
                 content,
@@ -87,7 +98,7 @@ record FileEntry(
                 used,
                 union(nouns, references.nouns()),
                 union(verbs, references.verbs()),
-                isKept ? List.of() : all);
+                isKept ? ofKept : all);
         return next.equals(this) ? this : next.usedAt(now);
     }
 

@@ -175,7 +175,7 @@ public final class FileSweep {
         if (unused.compareTo(settings.grace()) <= 0) {
             return Optional.of(settings.grace().minus(unused));
         }
-        if (entry.holders().stream().anyMatch(holder -> holder.isIn(store))) {
+        if (entry.holders().stream().anyMatch(holder -> holder.isIn(store, id))) {
             return Optional.of(unused.dividedBy(PATIENCE));
         }
         if (entry.content() != null) {

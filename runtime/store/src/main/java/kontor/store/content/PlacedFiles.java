@@ -215,6 +215,15 @@ public final class PlacedFiles implements ServedFiles {
         entries.update(id, entry -> entry.with(references, clock.instant()));
     }
 
+    /** Lets the sweep delete a file once no history refers to it. Returns false if its holders are unknown, so that it stays. */
+    public boolean release(String id) {
+        var state = entries.update(id, entry -> entry.released(clock.instant())).state();
+        if (state == State.HELD) {
+            sweepQueue.add(id);
+        }
+        return state != State.KEPT;
+    }
+
     // --- links
 
     @Override

@@ -105,6 +105,7 @@ final class References {
                 of(id).holders.add(new Holder(Kind.COPY, noun.name(), stored.id()));
             } else {
                 of(id).isInHistory = true;
+                of(id).holders.add(Holder.ofHistory(noun == null ? stored.noun() : noun.firstName(), stored.id()));
             }
         }
         if (noun != null) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import kontor.kernel.archive.Archive;
 import kontor.kernel.archive.Key;
 import kontor.kernel.message.Outcome;
@@ -106,6 +107,13 @@ public final class WatchedWrites extends ForwardingReads {
         return participant.hasEverClaimed()
                 ? gate.afterBackup(() -> store.prune(plan))
                 : CompletableFuture.completedStage(0L);
+    }
+
+    /** Does work that deletes rows, once no backup of a node's store is running. Blocks. */
+    public static <T> T betweenBackups(JournalStore store, Supplier<T> work) {
+        return store instanceof WatchedWrites watched
+                ? await(watched.gate.afterBackup(() -> CompletableFuture.supplyAsync(work, Thread::startVirtualThread)))
+                : work.get();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.store.journal.PlainJournal.Entry;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -34,7 +35,15 @@ final class StoredEvents {
         int limit = (int) Math.min(PAGE, Math.min(max, to - first + 1));
         return switch (Pid.parse(actor)) {
             case Pid.Entity(var noun, var id) ->
-                extension.store().history(noun, id, first - 1, limit).thenApply(page -> withoutGap(actor, first, page));
+                extension
+                        .store()
+                        .history(noun, id, first - 1, limit)
+                        .thenApply(page -> withoutGap(
+                                actor,
+                                first,
+                                page.stream()
+                                        .filter(event -> event.version() <= to)
+                                        .toList()));
             // A shard has rows, and no events.
             case Pid.Front _ -> CompletableFuture.completedStage(List.of());
             case Pid.Plain _ ->
@@ -62,7 +71,8 @@ final class StoredEvents {
     private static List<PersistentRepr> withoutGap(String actor, long first, List<EntityEvent> page) {
         var events = new ArrayList<PersistentRepr>();
         for (var event : page) {
-            if (event.version() != first + events.size()) {
+            if (!Tombstone.follows(
+                    events.isEmpty() ? first - 1 : events.getLast().sequenceNr(), event)) {
                 break;
             }
             events.add(repr(event, event.version(), actor, "", "")

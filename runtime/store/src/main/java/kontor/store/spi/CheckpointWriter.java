@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.HistoryCheckpoint;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.where.Filter;
@@ -95,6 +96,11 @@ public final class CheckpointWriter {
                 .findFirst();
     }
 
+    /** Deletes the checkpoints of a purged history. */
+    public static void delete(JournalStore store, NounModel noun, String id) {
+        await(new StoredCheckpoints(store.plain(), noun, id).delete());
+    }
+
     /** Writes the checkpoints that any row lacks, unless that has been done in this store. */
     public void sweep() {
         if (await(store.plain().load(SWEPT, StoredCheckpoints.ALL)).isEmpty()) {
@@ -142,7 +148,9 @@ public final class CheckpointWriter {
             var page = await(
                     store.history(noun.name(), id, reached.version(), (int) Math.min(PAGE, end - reached.version())));
             // A checkpoint behind a missing event would stay wrong after the history is repaired.
-            if (page.isEmpty() || page.getLast().version() != reached.version() + page.size()) {
+            if (page.isEmpty()
+                    || !Tombstone.follows(reached.version(), page.getFirst())
+                    || page.getLast().version() != page.getFirst().version() + page.size() - 1) {
                 break;
             }
             var made = new ArrayList<HistoryCheckpoint>();

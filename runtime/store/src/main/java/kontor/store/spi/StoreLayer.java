@@ -18,6 +18,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Pruned;
 import kontor.kernel.port.SearchMark;
 import kontor.kernel.port.Store;
+import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunState;
 import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
@@ -71,6 +72,11 @@ public abstract class StoreLayer implements JournalStore {
     @Override
     public Pruned recordPruned(UnaryOperator<Pruned> change) {
         return new StoredPruned(plain()).update(change);
+    }
+
+    @Override
+    public Optional<Instant> loggedSince(List<String> names) {
+        return LoggedTypes.of(plain()).read().under(names);
     }
 
     // --- forwarded
@@ -133,6 +139,11 @@ public abstract class StoreLayer implements JournalStore {
     @Override
     public CompletionStage<Void> putSearchMark(String key, SearchMark mark) {
         return inner.putSearchMark(key, mark);
+    }
+
+    @Override
+    public CompletionStage<Page<String>> deletedIds(String noun, @Nullable String cursor) {
+        return inner.deletedIds(noun, cursor);
     }
 
     @Override

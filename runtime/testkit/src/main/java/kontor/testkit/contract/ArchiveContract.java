@@ -26,6 +26,9 @@ import kontor.kernel.archive.ItemSink;
 import kontor.kernel.archive.Items;
 import kontor.kernel.archive.Key;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Ids;
 import kontor.kernel.port.Store;
@@ -210,5 +213,53 @@ public interface ArchiveContract extends StoreUnderTest {
             archive().reader(SHARDS).walk(mark, rest::add);
             assertThat(texts(rest)).as("after %s", mark).isEqualTo(texts(all.subList(before, all.size())));
         });
+    }
+
+    private static Stored purged(Stored last, Tombstone leaves) {
+        var purge = new EntityCommand.Purge(
+                leaves, last.event().version(), last.event().time());
+        return StoreFixtures.stored(THING, last.id(), last.after(), purge, 5_000);
+    }
+
+    @Test
+    default void aPurgeLeavesOnlyItsTombstoneWhichIsVerifiedRebuiltAndCopied() {
+        var history = StoreFixtures.versions("x", 1_010);
+        history.stream().map(store()::write).toList().forEach(this::got);
+        var purge = purged(history.getLast(), Tombstone.BARRING);
+        write(purge);
+
+        assertThat(got(store().history("Thing", "x", 0, 9))).containsExactly(purge.event());
+        assertThat(got(store().deletedIds("Thing", null)).items()).containsExactly("x");
+        assertThat(got(store().count("Thing", Filter.EVERY))).isZero();
+        got(store().rebuild("Thing", _ -> {}));
+        assertThat(got(store().entity("Thing", "x"))).contains(purge.after());
+
+        var again = StoreFixtures.stored(
+                THING, "x", purge.after(), new EntityCommand.Create(StoreFixtures.thing("{'id':'x'}")), 5_001);
+        write(again);
+        assertThat(got(store().applied("Thing", "x", history.get(500).event().key(), at(0))))
+                .isEmpty();
+        assertThat(got(store().problems(null))).isEmpty();
+        var copy = new MemoryStore(List.of(), SHARDS);
+        writer(copy.archive()).put(items(archive()));
+
+        write(purged(again, Tombstone.NONE));
+        assertThat(got(store().entity("Thing", "x"))).isEmpty();
+        assertThat(got(store().history("Thing", "x", 0, 9))).isEmpty();
+        writer(archive()).put(items(copy.archive()));
+        assertThat(got(store().history("Thing", "x", 0, 9))).containsExactly(purge.event(), again.event());
+        assertThat(got(store().entity("Thing", "x"))).contains(again.after());
+    }
+
+    @Test
+    default void anIdWhoseEntityHasLeftNothingBeginsAgainAtItsFirstVersion() {
+        var first = created("x", "{'id':'x','views':7}", 1);
+        write(first);
+        write(purged(first, Tombstone.NONE));
+        var second = created("x", "{'id':'x'}", 6_000);
+        write(second);
+
+        assertThat(got(store().entity("Thing", "x"))).contains(second.after());
+        assertThat(got(store().history("Thing", "x", 0, 9))).containsExactly(second.event());
     }
 }

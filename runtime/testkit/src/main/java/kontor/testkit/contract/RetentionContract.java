@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.PrunePlan;
 import kontor.kernel.run.Retention;
@@ -124,7 +125,7 @@ public interface RetentionContract extends StoreUnderTest {
             @Override
             public <M> CompletionStage<List<M>> approve(Map<M, Old> candidates) {
                 var others = new LinkedHashMap<>(candidates);
-                others.values().remove(new Old("Thing.seen", "m-600", at(600)));
+                others.values().remove(new Old("Thing.seen", Message.EVENTS, "m-600", at(600)));
                 return PrunePlan.super.approve(others);
             }
 

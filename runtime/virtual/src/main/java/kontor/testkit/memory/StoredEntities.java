@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.RowOrder;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,14 @@ final class StoredEntities {
     }
 
     void apply(Stored stored) {
+        if (Tombstone.of(stored.event()) instanceof Tombstone left) {
+            if (of(stored.noun()).remove(stored.id()) instanceof Row purged) {
+                purged.history.clear();
+            }
+            if (left == Tombstone.NONE) {
+                return;
+            }
+        }
         var row = of(stored.noun()).computeIfAbsent(stored.id(), _ -> new Row());
         row.state = stored.after();
         if (row.history.isEmpty()) {

@@ -74,7 +74,7 @@ final class EntityHost implements EntityMachine.Host {
             return;
         }
         machine.handle(input, shard.moment());
-        if (context.chance.passivates()) {
+        if (context.chance.passivates() || machine.isSpent()) {
             machine.handle(new EntityInput.Stop(), shard.moment());
         }
         // Not from within the machine's own call.

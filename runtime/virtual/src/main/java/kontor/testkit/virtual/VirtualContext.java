@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.ResumeRates;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The state that the parts of a virtual node share: time, the task queue, the store, and chance. */
 final class VirtualContext {
+    RulePauses pauses = RulePauses.NONE;
+    final ResumeRates rates = new ResumeRates(() -> 1, () -> TimeUnit.MILLISECONDS.toNanos(now().toEpochMilli()));
+
     final Model model;
     final Map<String, Model> releases = new HashMap<>();
     final Store store;

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Outcome;
@@ -20,6 +21,7 @@ import kontor.kernel.run.OwnCode;
 import kontor.kernel.run.Precedent;
 import kontor.kernel.run.Provisions;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunHost.Suspension;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.Incarnation;
 import kontor.testkit.virtual.RunThread.Request;
@@ -37,8 +39,10 @@ final class VirtualHost implements RunHost {
     private final Supplier<Instant> clock;
     private final RunThread thread;
     private final Provisions provisions;
+    private final BooleanSupplier isPaused;
 
     VirtualHost(
+            BooleanSupplier isPaused,
             Model model,
             Map<String, Model> releases,
             Incarnation incarnation,
@@ -46,6 +50,7 @@ final class VirtualHost implements RunHost {
             RunThread thread,
             Provisions provisions) {
         this.provisions = provisions;
+        this.isPaused = isPaused;
         this.model = model;
         this.releases = releases;
         this.incarnation = incarnation;
@@ -93,6 +98,9 @@ final class VirtualHost implements RunHost {
     public void checkpoint(Progress progress) {
         if (thread.cancelled) {
             thread.ask(new Request.Cancel(progress));
+        }
+        if (isPaused.getAsBoolean()) {
+            suspend(progress, new Suspension.Paused());
         }
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.CleanUp;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.LogicalClock;
@@ -12,12 +13,16 @@ import kontor.kernel.message.SameContent;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost;
+import kontor.kernel.schedule.ScheduleChange;
 import kontor.kernel.shard.Effect.Result;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardMachine.Settings;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.testkit.virtual.Chance.Passage;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A whole node in one thread of control, in virtual time: the kernel's own machines over a store, with relays, timers, ticks,
@@ -93,6 +98,7 @@ public final class VirtualNode {
     public VirtualNode successor(Model model, Store store) {
         var next = new VirtualNode(shape, model, store, context.outside, context.chance, context.witness, now());
         next.epoch = epoch;
+        next.context.pauses = context.pauses;
         next.retention = retention;
         next.nextCleanUp = nextCleanUp;
         next.context.nonces = context.nonces;
@@ -215,6 +221,20 @@ public final class VirtualNode {
     public void setPaused(boolean next) {
         paused = next;
         shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
+    }
+
+    /** Pauses or resumes one rule. A rate spaces out the runs that were held. */
+    @ApiStatus.Internal
+    public void setPaused(String rule, boolean next, @Nullable Integer rate) {
+        context.pauses =
+                context.pauses.after(context.model.firstNameOf(rule), new ScheduleChange(next, null, now()), rate);
+        shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
+    }
+
+    /** Sends a request that belongs to no run to its entity. A crash may leave it unanswered. */
+    @ApiStatus.Internal
+    public CompletionStage<RunHost.EntityAnswer> ask(RunHost.EntityRequest request) {
+        return new VirtualEntityCall(context, shardOf(request.id()), request).ask(request);
     }
 
     boolean isPaused() {

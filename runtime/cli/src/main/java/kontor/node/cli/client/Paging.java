@@ -47,6 +47,16 @@ public final class Paging {
         each(client, address, Long.MAX_VALUE, null, page);
     }
 
+    /** Passes on each whole answer of a route that chooses the size of its pages. */
+    public static void everyAnswer(NodeClient client, ApiPath address, Consumer<JsonNode> answers) {
+        String cursor = null;
+        do {
+            var answer = client.get(address.copy().with("cursor", cursor));
+            answers.accept(answer);
+            cursor = answer.path("cursor").textValue();
+        } while (cursor != null);
+    }
+
     private static @Nullable String each(
             NodeClient client, ApiPath address, long max, @Nullable String from, Consumer<List<JsonNode>> page) {
         long left = max;

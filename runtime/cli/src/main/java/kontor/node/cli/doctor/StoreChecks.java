@@ -88,9 +88,13 @@ final class StoreChecks {
     }
 
     private static List<Diagnosis> pause(JournalStore store) {
-        var state = new StoredPause(store, PekkoNode.CLOCK).state();
+        var stored = new StoredPause(store, PekkoNode.CLOCK);
+        var state = stored.state();
         if (!state.paused()) {
-            return List.of();
+            return stored.rules().paused().stream()
+                    .map(rule -> Diagnosis.note(
+                            "pause", "the rule " + rule + " is paused", "./kontor resume --rule " + rule))
+                    .toList();
         }
         var cause = state.cause() == NodePause.Cause.RESTORE ? "a restore or a copy" : "./kontor run --paused";
         return List.of(Diagnosis.note(

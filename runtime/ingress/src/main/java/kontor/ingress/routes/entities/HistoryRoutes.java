@@ -26,6 +26,7 @@ import kontor.ingress.routes.VisibleRows;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Translation;
@@ -203,7 +204,7 @@ public final class HistoryRoutes {
         }
 
         void next(EntityEvent event) {
-            if (event.version() != state.version() + 1) {
+            if (!Tombstone.follows(state.version(), event)) {
                 differs("version", Json.of(event.version()), Json.of(state.version() + 1));
             }
             if (!isDecrypted) {

@@ -67,13 +67,18 @@ public final class StreamGaps {
         }
         var last = position == 0 ? List.<LoggedMessage>of() : Futures.await(store.messagesAfter(position - 1, 1));
         var isStored = !last.isEmpty() && last.getFirst().position() == position;
-        return new Reader(types, isStored ? last.getFirst().message().accepted() : Instant.EPOCH);
+        var reader = new Reader(types, isStored ? last.getFirst().message().accepted() : Instant.EPOCH);
+        // A reader that begins with the log has no position that could precede a break.
+        reader.wasOmitted = position > 0
+                && store.loggedSince(types).filter(reader.reached::isBefore).isPresent();
+        return reader;
     }
 
     /** The time up to which one stream has read the log. */
     final class Reader {
         private final List<String> types;
         private Instant reached;
+        private boolean wasOmitted;
         private Instant announced = Instant.MIN;
 
         private Reader(List<String> types, Instant reached) {
@@ -86,6 +91,10 @@ public final class StreamGaps {
             var now = clock.instant();
             var since = reached;
             reached = page.isEmpty() ? now : page.getLast().message().accepted();
+            if (wasOmitted) {
+                wasOmitted = false;
+                return true;
+            }
             if (since.plus(DISORDER).isAfter(now)) {
                 return false;
             }

@@ -12,6 +12,7 @@ import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.RoleFilter;
+import kontor.kernel.Names;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Futures;
@@ -131,7 +132,10 @@ public final class StreamRoutes {
                 }
                 for (var logged : page) {
                     position = logged.position();
-                    if ((type == null || types.contains(logged.message().type())) && filter.sees(logged)) {
+                    if ((type == null
+                                    || type.equals(logged.message().type())
+                                    || types.contains(typeOf(logged.message())))
+                            && filter.sees(logged)) {
                         stream.send(StreamEventIds.of(logged, timeline()), MessageView.of(logged));
                     }
                 }
@@ -180,6 +184,11 @@ public final class StreamRoutes {
                 stream.await();
             }
         });
+    }
+
+    // A reader of deletions must hear of purges, too.
+    private static String typeOf(Message message) {
+        return message.type().equals(Names.PURGED) ? message.data().path("noun").asText() + ".deleted" : message.type();
     }
 
     /** A stream's loop, which new messages wake. */

@@ -53,6 +53,10 @@ public final class HealthRoutes {
                 "1 while the store takes no writes",
                 () -> context.store().trouble() == null ? 0 : 1);
         metrics.gauge("paused", "1 while the node is paused, and runs no rules", () -> isPaused() ? 1 : 0);
+        metrics.gauge(
+                "rules.paused",
+                "The number of paused rules",
+                () -> context.gateway().nodePause().rules().paused().size());
     }
 
     // A paused node is ready: a load balancer must let people reach its console.

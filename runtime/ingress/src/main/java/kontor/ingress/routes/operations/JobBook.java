@@ -1,6 +1,7 @@
 package kontor.ingress.routes.operations;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kontor.kernel.job.JobStore;
@@ -60,7 +61,8 @@ record JobBook(JobStore store) {
         // Two equal jobs would race for each run, and could both wake it.
         for (var other : jobs) {
             if (other.active()
-                    && other.request().selection().equals(job.request().selection())) {
+                    && other.request().selection().equals(job.request().selection())
+                    && Objects.equals(other.request().purge(), job.request().purge())) {
                 throw new KontorException(
                         Code.WRONG_RUN_STATE,
                         "the job " + other.id() + " is working on the same selection; wait for it, or stop it");

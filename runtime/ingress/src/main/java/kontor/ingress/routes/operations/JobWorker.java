@@ -4,18 +4,22 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import kontor.kernel.job.JobStore;
 import kontor.kernel.job.RunJob;
-import kontor.kernel.model.Timeline;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway;
 import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store;
+import kontor.kernel.purge.PurgeHost;
+import kontor.kernel.purge.UnfinishedRuns;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
@@ -36,6 +40,7 @@ public final class JobWorker implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(5);
 
     private final JobBook book;
+    private final PurgeHost purges;
     private final Queries store;
     private final RunBranches branches;
     private final InstantSource clock;
@@ -45,14 +50,19 @@ public final class JobWorker implements AutoCloseable {
     private final Set<String> working = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    public JobWorker(
-            JobStore jobs, Queries store, Gateway gateway, InstantSource clock, Timeline timeline, boolean clustered) {
+    public JobWorker(JobStore jobs, PurgeHost purges, Gateway gateway, InstantSource clock, boolean clustered) {
         this.book = new JobBook(jobs);
-        this.store = store;
+        this.purges = purges;
+        this.store = purges.store();
+        var timeline = purges.model().deployment().timeline();
         this.branches = new RunBranches(store, gateway);
         this.clock = clock;
         this.timeline = timeline.marked(Integer.toString(timeline.moves()));
         this.clustered = clustered;
+    }
+
+    PurgeHost purges() {
+        return purges;
     }
 
     JobBook book() {
@@ -120,10 +130,11 @@ public final class JobWorker implements AutoCloseable {
 
     private void work(String id) {
         var job = book.change(id, this::claimed);
+        var unfinished = new UnfinishedRuns(purges.store());
         while (job.active() && isMine(job) && closed.getCount() > 0) {
             long began = System.nanoTime();
             var from = job.position();
-            var reached = from.selecting() ? select(job) : operate(job);
+            var reached = advance(job, unfinished);
             long runs = reached.done() + reached.skipped() - from.done() - from.skipped();
             job = book.change(id, stored -> isMine(stored) ? claimed(stored.at(reached, stored.lease())) : stored);
             var pause = Duration.ofSeconds(runs).dividedBy(job.request().rate()).minusNanos(System.nanoTime() - began);
@@ -156,7 +167,32 @@ public final class JobWorker implements AutoCloseable {
                         || job.lease().until().isBefore(clock.instant()));
     }
 
-    private RunJob.Position select(RunJob job) {
+    private RunJob.Position advance(RunJob job, UnfinishedRuns unfinished) {
+        try {
+            var rows = job.request().purge() instanceof RunJob.Purge asked
+                    ? PurgeItems.of(purges, unfinished, branches, job, asked)
+                    : null;
+            if (job.position().selecting()) {
+                return keep(job, rows == null ? select(job) : rows.select());
+            }
+            var deadline = Objects.requireNonNull(job.lease()).until().minus(IN_TRANSIT);
+            return operate(
+                    job,
+                    rows == null
+                            ? part -> new JobItems(store, branches, clock, job.request(), job.startedAt())
+                                    .apply(part, deadline)
+                            : rows::apply);
+        } catch (KontorException e) {
+            // A refusal would only come again.
+            if (Code.statusOf(e.code()) >= 500) {
+                throw e;
+            }
+            book.change(job.id(), stored -> stored.ended(clock.instant(), e.code() + " " + e.getMessage()));
+            return job.position();
+        }
+    }
+
+    private Store.Page<RunJob.Item> select(RunJob job) {
         var selection = job.request().selection();
         var page =
                 Futures.await(selection.candidates(store, PAGE, job.position().cursor()));
@@ -165,13 +201,18 @@ public final class JobWorker implements AutoCloseable {
                         selection.isFor(job.request().operation(), run) && branches.isAbout(run, selection.subject()))
                 .map(RunJob.Item::of)
                 .toList();
+        return new Store.Page<>(items, page.cursor());
+    }
+
+    private RunJob.Position keep(RunJob job, Store.Page<RunJob.Item> page) {
+        var items = page.items();
         if (!items.isEmpty()) {
             book.store().putPage(job.id(), job.position().pages() + 1, items);
         }
         return job.position().afterSelecting(items.size(), page.cursor());
     }
 
-    private RunJob.Position operate(RunJob job) {
+    private RunJob.Position operate(RunJob job, UnaryOperator<List<RunJob.Item>> work) {
         var at = job.position();
         var page = new ArrayList<>(book.store().page(job.id(), at.page()));
         if (page.size() <= at.offset()) {
@@ -185,8 +226,7 @@ public final class JobWorker implements AutoCloseable {
                 Math.min(
                         page.size(),
                         at.offset() + Math.min(MOST_AT_ONCE, job.request().rate())));
-        var deadline = Objects.requireNonNull(job.lease()).until().minus(IN_TRANSIT);
-        var outcomes = new JobItems(store, branches, clock, job.request(), job.startedAt()).apply(part, deadline);
+        var outcomes = work.apply(part);
         if (!outcomes.equals(part)) {
             Collections.copy(part, outcomes);
             book.store().putPage(job.id(), at.page(), page);

@@ -17,6 +17,7 @@ import kontor.ingress.routes.RoleFilter;
 import kontor.kernel.access.Permission;
 import kontor.kernel.job.RunJob;
 import kontor.kernel.job.RunSelection;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.run.RunState;
@@ -50,8 +51,12 @@ public final class JobsRoutes {
     @Schema(name = "RunJob")
     record View(
             String id,
-            Operation operation,
+
+            @Schema("One of retry, newest, cancel, undo, wake and purge")
+            String operation,
+
             RunSelection selection,
+            RunJob.@Nullable Purge purge,
             @Schema("The most runs a second") int rate,
             JobState state,
             long selected,
@@ -68,7 +73,11 @@ public final class JobsRoutes {
     @Schema(name = "RunJobs")
     record Views(List<View> items, @Nullable String cursor) {}
 
-    record SkippedRun(String run, String reason) {}
+    record SkippedRun(
+            @Schema("The id of a run, or of an entity in a purge")
+            String run,
+
+            String reason) {}
 
     @Schema(name = "SkippedRuns")
     record Skipped(List<SkippedRun> items, @Nullable String cursor) {}
@@ -79,6 +88,12 @@ public final class JobsRoutes {
     }
 
     public List<Route> routes() {
+        return Stream.of(own(), new PurgeRoutes(context, this).routes(), new RetentionRoutes(context, this).routes())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Route> own() {
         var start = new Route.Doc(
                 "Starts an operation on all selected runs",
                 List.of(SelectionParameters.and("jobs:operation", "jobs:rate", "Idempotency-Key")),
@@ -87,7 +102,8 @@ public final class JobsRoutes {
                 View.class);
         var stop = new Route.Doc("Stops a job", List.of(), null, 200, View.class);
         return List.of(
-                Route.of("POST", "/jobs", start, this::start).needs(RequiredAccess.OPERATE_SOME_BUSINESS),
+                Route.of("POST", "/jobs", start, call -> start(call, request(call)))
+                        .needs(RequiredAccess.OPERATE_SOME_BUSINESS),
                 Route.get("/jobs", "The last jobs, newest first", Views.class, this::list)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get(
@@ -113,7 +129,7 @@ public final class JobsRoutes {
                 Route.of("POST", "/jobs/{id}/stop", stop, this::stop).needs(RequiredAccess.OPERATE_SOME_BUSINESS));
     }
 
-    private JobWorker worker() {
+    JobWorker worker() {
         if (worker.get() instanceof JobWorker started) {
             return started;
         }
@@ -148,12 +164,13 @@ public final class JobsRoutes {
                     "the operation '" + query.text("operation") + "' does not apply to runs that are " + state.word()
                             + "; select another state");
         }
-        var rate = query.number("rate", 1);
-        return new RunJob.Request(
-                operation,
-                withKnownRule(selection),
-                rate == null ? USUAL_RATE : Math.clamp(rate, 1, Integer.MAX_VALUE),
-                call.by());
+        return new RunJob.Request(operation, withKnownRule(selection), rate(call), call.by(), null);
+    }
+
+    static int rate(Call call) {
+        return call.query().number("rate", 1) instanceof Long rate
+                ? Math.clamp(rate, 1, Integer.MAX_VALUE)
+                : USUAL_RATE;
     }
 
     private RunSelection withKnownRule(RunSelection selection) {
@@ -191,14 +208,17 @@ public final class JobsRoutes {
         return Reply.json(200, causes);
     }
 
-    private Reply start(Call call) {
-        var request = request(call);
-        // Ignoring a condition or a "dryRun" there could not be undone.
+    // Ignoring a condition, a rate or a "dryRun" there could not be undone.
+    static void requireNoBody(ApiContext context, Call call) {
         if (!new String(call.body(context.maxBodyBytes()), StandardCharsets.UTF_8).matches("[\\s{}]*")) {
             throw new KontorException(
                     Code.INVALID_PARAMETER,
-                    "this request takes no body; give the conditions in the query, or use GET /jobs/preview for a dry run");
+                    "this request takes no body; give its parameters in the query. The dry run of a job is GET /jobs/preview or GET /purge/{noun}");
         }
+    }
+
+    Reply start(Call call, RunJob.Request request) {
+        requireNoBody(context, call);
         var job = worker().add(context.ids().forEntity(call.source("jobs"), call.idempotencyKey()), request);
         LOG.info("{} has started job {}", caller(call), job.id());
         return Reply.json(202, view(call, job));
@@ -212,7 +232,7 @@ public final class JobsRoutes {
         return Reply.json(200, view(call, stopped));
     }
 
-    private static String caller(Call call) {
+    static String caller(Call call) {
         return Objects.requireNonNullElse(call.by(), "a caller");
     }
 
@@ -259,8 +279,9 @@ public final class JobsRoutes {
         var underWay = at.selecting() ? JobState.SELECTING : JobState.RUNNING;
         return new View(
                 job.id(),
-                request.operation(),
+                request.purge() == null ? Json.wireName(request.operation()) : "purge",
                 may(call, Permission.Operation.READ, selection) ? selection : selection.withSubjectHidden(),
+                may(call, Permission.Operation.READ, selection) ? request.purge() : null,
                 request.rate(),
                 end == null ? underWay : end.reason() == null ? JobState.COMPLETED : JobState.STOPPED,
                 at.selected(),

@@ -38,11 +38,6 @@ public final class RunsRoutes {
     private final IdempotentReplies replies;
     private final RunBranches branches;
 
-    private enum Flag {
-        TRUE,
-        FALSE
-    }
-
     @Schema(name = "Runs", required = true)
     record Runs(List<RunViews.Run> items, @Nullable String cursor) {}
 
@@ -133,7 +128,7 @@ public final class RunsRoutes {
     }
 
     private Operated retry(Call call) {
-        var asked = call.query().choice("newest", Flag.class) == Flag.TRUE ? Operation.NEWEST : Operation.RETRY;
+        var asked = call.query().isTrue("newest") ? Operation.NEWEST : Operation.RETRY;
 
         return operate(call, asked);
     }
@@ -143,7 +138,7 @@ public final class RunsRoutes {
     }
 
     private Cancelled cancel(Call call) {
-        boolean undoes = call.query().choice("undo", Flag.class) == Flag.TRUE;
+        boolean undoes = call.query().isTrue("undo");
         var done = operate(call, undoes ? Operation.UNDO : Operation.CANCEL);
         var left = undoes
                 ? null

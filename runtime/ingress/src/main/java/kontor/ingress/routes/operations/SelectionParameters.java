@@ -43,6 +43,10 @@ final class SelectionParameters {
                 formerNames(query.text("rule"), model));
     }
 
+    static RunSelection ofRule(String rule, Model model) {
+        return new RunSelection(null, rule, null, null, null, null, null, formerNames(rule, model));
+    }
+
     private static @Nullable List<String> formerNames(@Nullable String name, Model model) {
         if (name == null
                 || !(model.rule(name) instanceof RuleModel rule)

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
 import kontor.store.cassandra.cql.Cql;
@@ -101,11 +102,16 @@ public final class EntityPlans {
         var key = new Key(table.storedName(), stored.id());
         var event = stored.event();
         var changes = new ArrayList<CqlChange>(3);
-        // The event's change follows the row's, which leaves a rebuild a free timestamp between two changes of a row.
-        if (!overwritten) {
-            changes.add(row(table, stored));
+        if (Tombstone.of(event) == null) {
+            // The event's change follows the row's, which leaves a rebuild a free timestamp between two changes of a
+            // row.
+            if (!overwritten) {
+                changes.add(row(table, stored));
+            }
+            changes.add(EventTable.insert(key.noun(), stored.id(), event));
+        } else {
+            changes.addAll(purge(table, stored));
         }
-        changes.add(EventTable.insert(key.noun(), stored.id(), event));
         int more = (stored.after().exists() ? 1 : 0) - (stored.before().exists() ? 1 : 0);
         if (more != 0) {
             long count = counts.merge(key.noun(), (long) more, Long::sum);
@@ -114,7 +120,22 @@ public final class EntityPlans {
                     List.of(CqlChange.cell("noun", key.noun()), CqlChange.cell("shard", shard)),
                     List.of(CqlChange.cell("total", count))));
         }
-        versions.put(key, event.version());
+        versions.put(key, stored.after().version());
+        return changes;
+    }
+
+    private static List<CqlChange> purge(NounTable table, Stored stored) {
+        var changes = new ArrayList<>(EventTable.deleteUpTo(
+                table.storedName(), stored.id(), stored.before().version()));
+        changes.add(CqlChange.delete(table.relation(), NounTable.key(stored.id())));
+        var after = stored.after();
+        if (after.version() > 0) {
+            var cells = new ArrayList<>(metadataCells(after, 0));
+            cells.add(CqlChange.cell(NounTable.VERSION, after.version()));
+            changes.add(CqlChange.insert(table.relation(), NounTable.key(stored.id()), cells));
+            changes.add(EventTable.insert(table.storedName(), stored.id(), stored.event()));
+            changes.add(EventTable.insert(table.storedName(), stored.id(), EventTable.PURGE_PART, stored.event()));
+        }
         return changes;
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Cause;
@@ -19,6 +20,9 @@ public final class EventTable {
     /** The number of versions in a partition. */
     public static final int PART = 1_000;
 
+    /** The partition with a copy of the event of a purge, from which a reader learns where the history begins. */
+    public static final int PURGE_PART = -1;
+
     static final String TABLE = "k_event";
     public static final String SELECT =
             "SELECT version, time, kind, change, cause, run, step, request, hash FROM k_event WHERE noun = ? AND id = ?"
@@ -31,14 +35,26 @@ public final class EventTable {
         return (int) ((version - 1) / PART);
     }
 
+    static List<CqlChange> deleteUpTo(String noun, String id, long version) {
+        return IntStream.rangeClosed(PURGE_PART, part(version))
+                .mapToObj(part -> CqlChange.delete(
+                        TABLE,
+                        List.of(CqlChange.cell("noun", noun), CqlChange.cell("id", id), CqlChange.cell("part", part))))
+                .toList();
+    }
+
     static CqlChange insert(String noun, String id, EntityEvent event) {
+        return insert(noun, id, part(event.version()), event);
+    }
+
+    static CqlChange insert(String noun, String id, int part, EntityEvent event) {
         var cause = event.cause();
         return CqlChange.insert(
                 TABLE,
                 List.of(
                         CqlChange.cell("noun", noun),
                         CqlChange.cell("id", id),
-                        CqlChange.cell("part", part(event.version())),
+                        CqlChange.cell("part", part),
                         CqlChange.cell("version", event.version())),
                 List.of(
                         CqlChange.cell("time", event.time().toString()),

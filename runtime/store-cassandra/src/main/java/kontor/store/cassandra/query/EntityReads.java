@@ -61,7 +61,17 @@ public final class EntityReads {
     public CompletionStage<List<EntityEvent>> storedHistory(String stored, String id, long after, int limit) {
         var page = new PageItems<EntityEvent>(limit, event -> Sizes.of(event.change()));
         long first = Math.max(0, after);
-        return events(stored, id, first, first + Math.max(0, limit), page).thenApply(_ -> page.items());
+        return events(stored, id, first, first + Math.max(0, limit), page)
+                .thenCompose(_ -> page.items().isEmpty() && limit > 0
+                        ? afterPurge(stored, id, first, limit)
+                        : CompletableFuture.completedStage(page.items()));
+    }
+
+    private CompletionStage<List<EntityEvent>> afterPurge(String noun, String id, long after, int limit) {
+        return cql.first(EventTable.SELECT + " AND version > ?", noun, id, EventTable.PURGE_PART, after + 1)
+                .thenCompose(purge -> purge.isEmpty()
+                        ? CompletableFuture.completedStage(List.of())
+                        : storedHistory(noun, id, purge.get().getLong(0) - 1, limit));
     }
 
     // Versions have no gap: a part that is not full is the last one.

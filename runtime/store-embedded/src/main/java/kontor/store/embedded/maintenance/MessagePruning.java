@@ -112,21 +112,25 @@ public final class MessagePruning implements OldMessages<Long> {
         var found = new LinkedHashMap<Long, Old>();
         db.list(
                 "SELECT m.*, r.state, r.started, r.ended FROM (SELECT position, pending, first_run, first_run + runs - 1 AS last_run"
-                        + ", type, id, accepted FROM k_message WHERE " + which + ") m"
+                        + ", type, id, accepted, source FROM k_message WHERE " + which + ") m"
                         + " LEFT JOIN k_run r ON r.run BETWEEN m.first_run AND m.last_run ORDER BY m.position",
                 row -> {
                     var read = new Old(
                             row.getLong(1),
-                            new PrunePlan.Old(row.getString(5), row.getString(6), TimeColumns.readRequired(row, 7)),
+                            new PrunePlan.Old(
+                                    row.getString(5),
+                                    row.getString(8),
+                                    row.getString(6),
+                                    TimeColumns.readRequired(row, 7)),
                             row.getBoolean(2),
                             row.getLong(3),
                             row.getLong(4),
                             new ArrayList<>());
                     var runs = found.computeIfAbsent(read.position(), _ -> read).runs();
-                    var state = row.getString(8);
+                    var state = row.getString(9);
                     if (state != null) {
                         runs.add(new RunEnd(
-                                RowMappers.state(state), TimeColumns.readRequired(row, 9), TimeColumns.read(row, 10)));
+                                RowMappers.state(state), TimeColumns.readRequired(row, 10), TimeColumns.read(row, 11)));
                     }
                     return read;
                 },

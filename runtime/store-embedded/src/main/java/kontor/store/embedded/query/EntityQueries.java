@@ -13,6 +13,7 @@ import kontor.kernel.backend.EntityRows;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Sizes;
 import kontor.kernel.port.PageItems;
@@ -99,6 +100,14 @@ public final class EntityQueries {
                 // The condition adds.
             }
             from = until;
+        }
+        if (page.items().isEmpty() && after < last) {
+            // A purge has a mark, and nothing precedes it.
+            var first = event(db, start(db, table, head.get(), 0))
+                    .filter(one -> Tombstone.of(one) != null && one.version() > last);
+            return first.isEmpty()
+                    ? List.of()
+                    : history(db, table, id, first.get().version() - 1, limit);
         }
         return page.items();
     }

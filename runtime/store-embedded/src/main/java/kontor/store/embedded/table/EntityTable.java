@@ -9,6 +9,7 @@ import java.util.Optional;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityEvent.Kind;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Translation;
@@ -91,6 +92,29 @@ public final class EntityTable {
         return appended;
     }
 
+    /** Deletes an entity's row, vector and events, if it has any. */
+    void purge(SqliteNounTable table, String id, WriterTables tables) throws SQLException {
+        var key = new Key(table.number(), id);
+        var head = head(table, key);
+        var copies = new EventCopies(tables, id);
+        for (long event = head.event(); event != 0; ) {
+            long previous = db.number("SELECT previous FROM k_event WHERE event = ?", event);
+            copies.detachFrom(event);
+            longChanges.take(event);
+            // The next number is derived from the newest event, and packed steps may name a deleted one.
+            db.update(
+                    event == last
+                            ? "UPDATE k_event SET entity = 0, change = '{}', cause = NULL WHERE event = ?"
+                            : "DELETE FROM k_event WHERE event = ?",
+                    event);
+            event = previous;
+        }
+        db.update("DELETE FROM k_mark WHERE noun = ? AND entity = ?", table.number(), head.row());
+        db.update("DELETE FROM " + table.relation() + " WHERE _row = ?", head.row());
+        tables.vectors.drop(table, head.row(), head.version() + 1);
+        heads.remove(key);
+    }
+
     /** Returns the change of a long event if it was written lately. */
     @Nullable
     String recentChange(long event) {
@@ -148,7 +172,7 @@ public final class EntityTable {
                 PackedColumns.hash(event.key().hash()),
                 provenance.hash(),
                 head.version() == 0 ? null : head.event());
-        if (event.version() % SqliteSchema.MARK_INTERVAL == 0) {
+        if (event.version() % SqliteSchema.MARK_INTERVAL == 0 || Tombstone.of(event) != null) {
             db.update(
                     "INSERT INTO k_mark(noun, entity, version, event) VALUES(?, ?, ?, ?)",
                     noun,
@@ -162,8 +186,8 @@ public final class EntityTable {
 
     private void write(SqliteNounTable table, Stored stored, long row, long event) throws SQLException {
         var after = stored.after();
-        var fresh = stored.before().version() == 0;
-        var created = stored.event().kind() == Kind.CREATED;
+        var fresh = stored.before().version() == 0 || Tombstone.is(after);
+        var created = fresh || stored.event().kind() == Kind.CREATED;
         var columns = created
                 ? table.columns()
                 : table.changed(

@@ -140,12 +140,35 @@ public final class RunSteps {
 
     private static Unpacker unpack(SqlConnection db, byte[] stored, byte[] data) throws SQLException {
         var in = new Unpacker(stored);
+        var events = eventsOfBase(in);
+        return new Unpacker(
+                Deflation.inflate(in.rest(), base(data, events, event -> EntityTable.readChange(db, event))));
+    }
+
+    private static List<Long> eventsOfBase(Unpacker in) {
         var events = new ArrayList<Long>();
         for (int left = in.integer(); left > 0; left--) {
             events.add(in.number());
         }
-        return new Unpacker(
-                Deflation.inflate(in.rest(), base(data, events, event -> EntityTable.readChange(db, event))));
+        return events;
+    }
+
+    /** Packs the steps of a run again, with only its message as their base, if that includes an event. */
+    static void packWithout(WriterTables tables, long run, long event) throws SQLException {
+        var db = tables.db;
+        var base = db.first(
+                "SELECT steps FROM k_run WHERE run = ? AND steps IS NOT NULL",
+                row -> eventsOfBase(new Unpacker(row.getBytes(1))),
+                run);
+        if (base.orElse(List.of()).contains(event)) {
+            long message = db.number("SELECT message FROM k_run WHERE run = ?", run);
+            var deflated = deflate(
+                    tables.deflation, packed(db, run).values(), () -> base(List.of(tables.messages.data(message))));
+            db.update(
+                    "UPDATE k_run SET steps = ? WHERE run = ?",
+                    new Packer(deflated.length + 1).number(0).rest(deflated).bytes(),
+                    run);
+        }
     }
 
     private interface Changes {

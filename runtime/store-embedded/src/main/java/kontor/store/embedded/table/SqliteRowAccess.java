@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.flow.FlowRow;
 import kontor.kernel.message.Message;
 import kontor.kernel.rows.RowAccess;
@@ -124,6 +125,13 @@ public final class SqliteRowAccess implements RowAccess<SQLException> {
     @Override
     public void putEntity(Stored stored, boolean overwritten) throws SQLException {
         var table = nouns.get(stored.noun());
+        if (Tombstone.of(stored.event()) instanceof Tombstone left) {
+            tables.entities.purge(table, stored.id(), tables);
+            if (left == Tombstone.NONE) {
+                tables.lag.touch(table, stored);
+                return;
+            }
+        }
         var event = tables.entities.apply(table, stored, encoded, overwritten, tables.vectors);
         if (event.isLong()) {
             tables.runs.hasWritten(stored.event().key().run(), event.number());

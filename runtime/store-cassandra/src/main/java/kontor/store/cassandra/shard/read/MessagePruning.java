@@ -179,7 +179,7 @@ final class MessagePruning {
                         messages.runs(location.position()),
                         (message, runs) -> message.map(one -> Map.entry(
                                 candidate(location, one, runs),
-                                new PrunePlan.Old(one.type(), one.id(), one.accepted()))));
+                                new PrunePlan.Old(one.type(), one.source(), one.id(), one.accepted()))));
     }
 
     private static Candidate candidate(Location location, Message message, List<String> runs) {

@@ -1,0 +1,49 @@
+package kontor.node.cli;
+
+import kontor.kernel.model.Json;
+import kontor.node.cli.client.ApiPath;
+import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.Paging;
+import kontor.node.cli.terminal.Progress;
+import kontor.node.cli.terminal.Text;
+import kontor.node.cli.terminal.TextTable;
+
+/** Shows what a purge or a retention period would delete. */
+final class Deletions {
+    private static final int SAMPLE = 10;
+    private static final int SHOWN_RUNS = 100;
+
+    private Deletions() {}
+
+    /** Prints the count, followed by {@code what}, and says of the runs about them that they have this {@code fate}. */
+    static void show(NodeCommand command, NodeClient client, ApiPath preview, String what, String fate) {
+        var progress = new Progress(command.err());
+        var all = Json.object().put("count", 0L);
+        var sample = all.putArray("sample");
+        var runs = all.putArray("runs");
+        Paging.everyAnswer(client, preview, page -> {
+            all.put("count", all.path("count").asLong() + page.path("count").asLong());
+            page.path("sample").valueStream().limit(SAMPLE - sample.size()).forEach(sample::add);
+            page.path("runs").forEach(runs::add);
+            progress.update(all.path("count") + " so far");
+        });
+        progress.clear();
+        if (command.json()) {
+            command.printJson(all);
+            return;
+        }
+        command.out()
+                .println(all.path("count") + " " + what + (sample.isEmpty() ? "" : ", such as " + Json.text(sample)));
+        if (!runs.isEmpty()) {
+            command.out()
+                    .println(runs.size() + " open or failed runs are about them. " + fate
+                            + (runs.size() > SHOWN_RUNS ? " --json lists them all." : ""));
+            var table = new TextTable("RUN", "RULE", "STATE", "ENTITY").neverTruncate("RUN");
+            runs.valueStream()
+                    .limit(SHOWN_RUNS)
+                    .forEach(run -> table.row(
+                            Text.of(run, "id"), Text.of(run, "rule"), Text.of(run, "state"), Text.of(run, "entity")));
+            command.print(table);
+        }
+    }
+}

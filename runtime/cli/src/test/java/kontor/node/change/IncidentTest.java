@@ -1,0 +1,231 @@
+package kontor.node.change;
+
+import static kontor.node.cli.CommandLines.kontor;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An operator repairs a bad deployment and offboards a tenant, as the manual says. */
+@Tag("slow")
+class IncidentTest {
+    private static final String SMALL = "kontor.shards = 4";
+    private static final Sources BANK = Sources.of("bank", "Bank")
+            .type("bank.Loan", """
+            @Noun public record Loan(String id, String tenant, @Unique @Nullable String code, @Nullable String note,
+                    @Personal @Nullable String name) {
+                @Verb({"paid", "late", "billed"}) public record News(String id, long number) {}
+            }
+            """)
+            .type("bank.Book", "@Noun public record Book(String id, List<Long> entries) {}")
+            .type("bank.Bank", """
+            public final class Bank implements Business {
+                final Rule post = on($.Loan.paid, paid -> {
+                    if (paid.number() < 0) throw new IllegalStateException("a bug");
+                    db.upsert($.Book, paid.id(), $.Book.entries.append(paid.number()));
+                }).retry(Retry.never());
+                final Rule audit = on($.Loan.paid, paid -> { db.upsert($.Book, "audit", $.Book.entries.append(1L)); });
+                final Rule dun = on($.Loan.late, late -> {
+                    sleep(days(30));
+                    db.upsert($.Loan, new Loan(late.id(), "late", null, null, null));
+                });
+                final Rule bill = on($.Loan.billed, billed -> {
+                    send($.Invoice.create, new kontor.sdk.builtin.Invoice.Create(billed.id(), BigDecimal.TEN, null, null, null, null, null, "R"));
+                });
+            }
+            """);
+    private static final Sources FAULTY = BANK.edit("paid.number() < 0", "paid.number() >= 0");
+
+    @TempDir
+    Path folder;
+
+    private static String succeeds(Operator node, String line) {
+        var said = kontor((line.replace('\'', '"') + " --url " + node.url()).split(" "));
+        assertThat(said.exit()).as(said.out() + said.err()).isZero();
+        return said.out();
+    }
+
+    private static void pay(Operator node, int from, int until) {
+        IntStream.range(from, until)
+                .forEach(i -> node.send("Loan.paid", "{'id':'l%d','number':%d}".formatted(i % 5, i)));
+    }
+
+    private static List<Integer> awaitEntries(Operator node, String book, int count) {
+        return Operator.await(
+                        () -> node.get("/db/Book/" + book).at("/state/entries"), entries -> entries.size() >= count)
+                .valueStream()
+                .map(JsonNode::asInt)
+                .toList();
+    }
+
+    @Test
+    void aPauseOutlastsARestartWithARenamedFixWhichThenExecutesTheHeldRuns() throws Exception {
+        try (var stage = new Stage(folder, FAULTY, SMALL)) {
+            succeeds(stage.operator(), "pause --rule Bank.post");
+            pay(stage.operator(), 0, 15);
+        }
+        try (var stage = new Stage(folder, BANK.edit("final Rule post", "@Was(\"post\") final Rule book"), SMALL)) {
+            var bank = stage.operator();
+            awaitEntries(bank, "audit", 15);
+            assertThat(succeeds(bank, "pause")).startsWith("Bank.book: paused at");
+            assertThat(bank.count("Book", "{}")).isOne();
+
+            succeeds(bank, "resume --rule Bank.book");
+
+            assertThat(awaitEntries(bank, "l0", 3)).containsExactly(0, 5, 10);
+        }
+    }
+
+    @Test
+    void theRunbookGivesEachMessageItsEffectOnceUnderLoadOnTwoNodes() throws Exception {
+        var settings = StoreSettings.postgres(folder) + SMALL;
+        try (var first = new Stage(folder, FAULTY, settings);
+                var second = new Stage(
+                        Files.createDirectory(folder.resolve("second")), FAULTY, StoreSettings.joining(settings))) {
+            var bank = first.operator();
+            Operator.await(
+                    () -> bank.get("/cluster").findValuesAsText("shards"), shards -> shards.equals(List.of("2", "2")));
+            pay(bank, 0, 25);
+            var isOver = new AtomicBoolean();
+            var load = CompletableFuture.supplyAsync(
+                    () -> {
+                        int sent = 25;
+                        for (; !isOver.get(); sent += 5) {
+                            pay(second.operator(), sent, sent + 5);
+                            awaitEntries(second.operator(), "audit", sent + 5);
+                        }
+                        return sent;
+                    },
+                    Thread::startVirtualThread);
+
+            succeeds(bank, "pause --rule Bank.post");
+            first.deploy(BANK);
+            Operator.await(
+                    () -> second.operator().get("/releases").path("running"),
+                    bank.get("/releases").path("running")::equals);
+            succeeds(bank, "retry --rule Bank.post --newest --yes");
+            succeeds(second.operator(), "retry --rule Bank.post --state failed --newest --yes");
+            assertThat(bank.count("Book", "{}")).isOne();
+            succeeds(second.operator(), "resume --rule Bank.post --rate 200");
+            isOver.set(true);
+
+            int sent = load.join();
+            for (int loan = 0; loan < 5; loan++) {
+                assertThat(awaitEntries(bank, "l" + loan, sent / 5))
+                        .containsExactlyElementsOf(IntStream.iterate(loan, i -> i < sent, i -> i + 5)
+                                .boxed()
+                                .toList());
+            }
+            offboard(bank);
+        }
+    }
+
+    @Test
+    void aTenantIsOffboardedFromTheEmbeddedStore() throws Exception {
+        try (var stage = new Stage(folder, BANK, SMALL)) {
+            offboard(stage.operator());
+        }
+    }
+
+    @Test
+    void andFromCassandra() throws Exception {
+        try (var stage = new Stage(folder, BANK, StoreSettings.cassandra(folder, "incident") + SMALL)) {
+            offboard(stage.operator());
+        }
+    }
+
+    private static void offboard(Operator bank) throws Exception {
+        var note = "a long note ".repeat(200);
+        for (var id : List.of("a", "b", "c", "other")) {
+            bank.write(
+                    "POST",
+                    "/db/Loan/" + id,
+                    "{'tenant':'%s','code':'%s','note':'%s'%s}"
+                            .formatted(
+                                    id.length() == 1 ? "bikes" : "cars",
+                                    id,
+                                    note,
+                                    id.equals("b") ? ",'name':'Bob'" : ""));
+        }
+        bank.write("DELETE", "/db/Loan/b", "");
+        var spared = bank.send("Loan.late", "{'id':'a','number':0}");
+        var cancelled = bank.send("Loan.late", "{'id':'c','number':0}");
+        bank.awaitState(spared, "sleeping");
+        bank.awaitState(cancelled, "sleeping");
+        assertThat(kontor("purge", "Loan", "--where", "{}", "--yes", "--url", bank.url())
+                        .err())
+                .contains("--all");
+        assertThat(succeeds(bank, "purge Loan --where {'tenant':'bikes'} --dry-run"))
+                .startsWith("3 ")
+                .contains(spared, cancelled);
+
+        succeeds(bank, "purge Loan --where {'id':'c'} --cancel-runs --yes");
+        assertThat(succeeds(bank, "purge Loan --where {'tenant':'bikes'} --yes"))
+                .contains("2 of 2 entities");
+
+        for (var path : List.of("a", "a?version=1", "b?version=1", "b/history")) {
+            assertThat(bank.get("/db/Loan/" + path).path("status").asInt())
+                    .as(path)
+                    .isEqualTo(404);
+        }
+        bank.awaitState(cancelled, "cancelled");
+        bank.wake(spared);
+        Operator.await(() -> bank.get("/runs/" + spared).at("/error/code").asText(), "KON-2418"::equals);
+        assertThat(bank.stream("type=Loan.deleted&lastEventId=@0", "data", 3))
+                .filteredOn(data -> data.contains("kontor.purged"))
+                .hasSize(2);
+        // Messages and runs stay whole, although the embedded store has packed them against the deleted events.
+        assertThat(bank.get("/events?type=Loan.created&subject=a").toString()).contains(note);
+        assertThat(bank.get("/runs/"
+                                + bank.get("/runs?rule=Kontor.write&subject=a")
+                                        .at("/items/0/id")
+                                        .asText())
+                        .path("steps")
+                        .toString())
+                .contains(note);
+        bank.write("POST", "/db/Loan/b", "{'tenant':'new','code':'a','name':'Ben'}");
+        assertThat(bank.write("POST", "/db/Loan/b/replay", "").path("matches").asBoolean())
+                .isTrue();
+        assertThat(bank.count("Loan", "{}")).isEqualTo(2);
+
+        bank.awaitState(bank.send("Loan.billed", "{'id':'x','number':0}"), "completed");
+        succeeds(bank, "purge Invoice --all --yes");
+        bank.awaitState(bank.send("Loan.billed", "{'id':'x','number':0}"), "completed");
+        assertThat(bank.get("/db/Invoice").findValuesAsText("reference")).containsExactly("R-2");
+        assertThat(succeeds(bank, "retention Loan 90d --yes"))
+                .startsWith("0 entities")
+                .contains("90d");
+        succeeds(bank, "verify");
+    }
+
+    @Test
+    void aStreamIsToldOfATimeInWhichItsTypeWasNotStored() throws Exception {
+        var listening = BANK.edit("final Rule dun", "final Rule log = on($.Book.updated, book -> {}); final Rule dun");
+        try (var stage = new Stage(folder, listening, SMALL)) {
+            var bank = stage.operator();
+            pay(bank, 0, 2);
+            var last = bank.stream("type=Book.updated&lastEventId=@0", "id", 1).getFirst();
+            Operator.await(() -> bank.get("/runs?state=running").path("items"), JsonNode::isEmpty);
+            stage.deploy(BANK);
+            pay(bank, 2, 3);
+            awaitEntries(bank, "audit", 3);
+            stage.deploy(listening);
+
+            assertThat(bank.stream(
+                            "type=Book.updated&lastEventId=" + URLEncoder.encode(last, StandardCharsets.UTF_8),
+                            "event",
+                            1))
+                    .containsExactly("gap");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package kontor.ingress.routes.operations;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import kontor.ingress.bodies.Schema;
+import kontor.kernel.job.RunSelection;
+import kontor.kernel.port.Futures;
+import kontor.kernel.port.Queries;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.purge.MatchingRows;
+import kontor.kernel.purge.UnfinishedRuns;
+import kontor.kernel.run.Retention;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import org.jspecify.annotations.Nullable;
+
+/** What a purge or a retention period would delete now. With a cursor, the counts of the following pages have to be added. */
+@Schema(name = "DeletionPreview")
+record DeletionPreview(
+        long count,
+        @Schema("Some of their ids") List<String> sample,
+
+        @Schema("The open and failed runs about these entities")
+        List<RunAbout> runs,
+
+        @Nullable String cursor) {
+    private static final int SAMPLE = 10;
+    private static final int PAGE = 500;
+    private static final int MOST_PAGES = 200;
+    private static final int ENOUGH = 5_000;
+
+    record RunAbout(String id, String rule, RunState state, String entity) {}
+
+    static DeletionPreview of(
+            MatchingRows rows, UnfinishedRuns unfinished, RunBranches branches, @Nullable String cursor) {
+        var ids = gather(rows::page, cursor);
+        var runs = ids.items().stream()
+                .flatMap(id -> unfinished.about(id).stream()
+                        .filter(run -> branches.isAbout(run, id))
+                        .map(run -> new RunAbout(run.id(), run.rule(), run.state(), id)));
+        return of(ids, runs.toList());
+    }
+
+    static DeletionPreview of(Queries store, RunSelection selection, Instant cutoff, @Nullable String cursor) {
+        return of(
+                gather(
+                        next -> {
+                            var page = Futures.await(selection.candidates(store, PAGE, next));
+                            return new Page<>(
+                                    page.items().stream()
+                                            .filter(run -> selection.accepts(run) && Retention.isOver(run, cutoff))
+                                            .map(RunRecord::id)
+                                            .toList(),
+                                    page.cursor());
+                        },
+                        cursor),
+                List.of());
+    }
+
+    private static DeletionPreview of(Page<String> ids, List<RunAbout> runs) {
+        return new DeletionPreview(
+                ids.items().size(), ids.items().stream().limit(SAMPLE).toList(), runs, ids.cursor());
+    }
+
+    private static Page<String> gather(Function<@Nullable String, Page<String>> pages, @Nullable String from) {
+        var ids = new ArrayList<String>();
+        var cursor = from;
+        int read = 0;
+        do {
+            var page = pages.apply(cursor);
+            ids.addAll(page.items());
+            cursor = page.cursor();
+        } while (cursor != null && ids.size() < ENOUGH && ++read < MOST_PAGES);
+        return new Page<>(ids, cursor);
+    }
+}

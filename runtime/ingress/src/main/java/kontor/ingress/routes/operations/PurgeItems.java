@@ -1,0 +1,62 @@
+package kontor.ingress.routes.operations;
+
+import java.util.List;
+import kontor.kernel.job.RunJob;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.purge.MatchingRows;
+import kontor.kernel.purge.PurgeHost;
+import kontor.kernel.purge.RowPurge;
+import kontor.kernel.purge.UnfinishedRuns;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+
+/** Selects and purges the entities of a job. */
+record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean cancels) {
+    /** Such a long stretch without a match is worth a stored position. */
+    private static final int MOST_EMPTY_PAGES = 100;
+
+    /** Refused if a release has removed the noun, or a field of the condition. */
+    static PurgeItems of(PurgeHost host, UnfinishedRuns runs, RunBranches branches, RunJob job, RunJob.Purge asked) {
+        if (!(host.model().noun(asked.noun()) instanceof NounModel noun)) {
+            throw new KontorException(Code.INVALID_PARAMETER, "the noun " + asked.noun() + " is gone");
+        }
+        var rows = new MatchingRows(host.store(), noun, Filters.parse(asked.where(), noun));
+        return new PurgeItems(new RowPurge(host, rows, runs), branches, job, asked.cancels());
+    }
+
+    Page<RunJob.Item> select() {
+        var page = purge.rows().page(job.position().cursor());
+        for (int i = 0; page.items().isEmpty() && page.cursor() != null && i < MOST_EMPTY_PAGES; i++) {
+            page = purge.rows().page(page.cursor());
+        }
+        return new Page<>(page.items().stream().map(RunJob.Item::ofEntity).toList(), page.cursor());
+    }
+
+    List<RunJob.Item> apply(List<RunJob.Item> items) {
+        return purge.host()
+                .forEach(
+                        items.stream().map(RunJob.Item::run).toList(),
+                        id -> RunJob.Item.ofEntity(id)
+                                .skippedFor(purge.onRequest(
+                                        id, job.startedAt(), job.request().by(), () -> cancelRunsAbout(id))));
+    }
+
+    private void cancelRunsAbout(String id) {
+        for (var run : cancels ? purge.runs().about(id) : List.<RunRecord>of()) {
+            try {
+                if (!run.isCancelling() && branches.isAbout(run, id)) {
+                    branches.operateWhole(
+                            run.id(), job.request().operation(), job.request().by());
+                }
+            } catch (KontorException e) {
+                // Any other refusal means that it has ended meanwhile.
+                if (Code.statusOf(e.code()) >= 500) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

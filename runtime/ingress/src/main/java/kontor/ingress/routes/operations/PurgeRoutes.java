@@ -1,0 +1,113 @@
+package kontor.ingress.routes.operations;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import kontor.ingress.http.Call;
+import kontor.ingress.http.Reply;
+import kontor.ingress.http.Route;
+import kontor.ingress.routes.ApiContext;
+import kontor.kernel.job.RunJob;
+import kontor.kernel.job.RunSelection;
+import kontor.kernel.model.Json;
+import kontor.kernel.port.Gateway;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.purge.BuiltInRows;
+import kontor.kernel.purge.MatchingRows;
+import kontor.kernel.purge.UnfinishedRuns;
+import kontor.kernel.where.Filter;
+import kontor.kernel.where.Filters;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /purge}: deletes entities with their histories, as a job. */
+record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
+    private static final int MOST_PERSONS = 1_000;
+
+    List<Route> routes() {
+        var start = new Route.Doc(
+                "Starts a job that deletes the matching entities with their histories",
+                List.of("where", "purge:all", "purge:cancelRuns", "jobs:rate", "Idempotency-Key"),
+                null,
+                202,
+                JobsRoutes.View.class);
+        return List.of(
+                Route.get(
+                        "/purge/{noun}",
+                        "The entities that a purge would delete, and the runs about them",
+                        DeletionPreview.class,
+                        call -> Reply.json(200, preview(call, rows(call))),
+                        "where",
+                        "purge:all",
+                        "cursor"),
+                Route.of("POST", "/purge/{noun}", start, this::start));
+    }
+
+    DeletionPreview preview(Call call, MatchingRows rows) {
+        return DeletionPreview.of(
+                rows,
+                new UnfinishedRuns(jobs.worker().purges().store()),
+                new RunBranches(context.store(), context.gateway()),
+                call.query().text("cursor"));
+    }
+
+    private MatchingRows rows(Call call) {
+        var noun = BuiltInRows.requirePurgeable(context.noun(call.variable("noun")));
+        var where = call.query().json("where") instanceof JsonNode given ? Filters.parse(given, noun) : Filter.EVERY;
+        if (isEmpty(where) != call.query().isTrue("all")) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER,
+                    isEmpty(where)
+                            ? "the condition is empty, and would purge every " + noun.name()
+                                    + "; give one, or --all (all=true) if all rows are meant"
+                            : "both a condition and 'all' are given; expected one of them");
+        }
+        return new MatchingRows(context.store(), noun, where);
+    }
+
+    /** Whether a condition excludes nothing, as one does that a script has built from unset variables. */
+    private static boolean isEmpty(Filter where) {
+        return switch (where) {
+            case Filter.All(var parts) -> parts.stream().allMatch(PurgeRoutes::isEmpty);
+            case Filter.Any(var parts) -> parts.stream().anyMatch(PurgeRoutes::isEmpty);
+            case Filter.Not(var part) -> part.fields().findAny().isEmpty();
+            case Filter.Compare(var _, var operator, var value) ->
+                switch (operator) {
+                    case NIN -> value.isEmpty();
+                    case STARTS_WITH, CONTAINS, MATCHES ->
+                        value.isTextual() && value.asText().isBlank();
+                    default -> false;
+                };
+        };
+    }
+
+    private Reply start(Call call) {
+        var rows = rows(call);
+        context.gateway().requireUpgraded();
+        var purge = new RunJob.Purge(
+                rows.noun().name(),
+                storable(rows, call.query().json("where")),
+                call.query().isTrue("cancelRuns"));
+        jobs.worker().purges().changePeriods(periods -> periods.afterPurgeOf(rows.noun()));
+        return jobs.start(
+                call,
+                new RunJob.Request(
+                        Gateway.Operation.CANCEL, RunSelection.ALL, JobsRoutes.rate(call), call.by(), purge));
+    }
+
+    // A job is not encrypted, so it must not hold a personal value.
+    private JsonNode storable(MatchingRows rows, @Nullable JsonNode given) {
+        var personal = context.model().personal().ofNoun(rows.noun().name());
+        if (personal == null || rows.where().fields().noneMatch(personal::covers)) {
+            return given == null ? Json.object() : given;
+        }
+        var ids = Page.all(rows::page).limit(MOST_PERSONS + 1).toList();
+        if (ids.size() > MOST_PERSONS) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER,
+                    "a condition on a personal field matches more than " + MOST_PERSONS
+                            + " rows; narrow it, or select by other fields");
+        }
+        return Json.object().set("id", Json.object().set("$in", Json.of(ids)));
+    }
+}

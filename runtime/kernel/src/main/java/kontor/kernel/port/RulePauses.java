@@ -1,0 +1,56 @@
+package kontor.kernel.port;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import kontor.kernel.model.Model;
+import kontor.kernel.schedule.ScheduleChange;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The rules that are or have been paused, by their first names. */
+@ApiStatus.Internal
+public record RulePauses(Map<String, Pause> byRule) {
+    public static final RulePauses NONE = new RulePauses(Map.of());
+
+    /**
+     * The last pauses and resumptions of a rule, newest first.
+     *
+     * @param rate how many of the runs that were held may continue in a second; null for any number
+     */
+    public record Pause(
+            List<ScheduleChange> changes, @Nullable Integer rate) {
+        public ScheduleChange last() {
+            return changes.getFirst();
+        }
+    }
+
+    public @Nullable Pause of(Model model, String rule) {
+        return byRule.isEmpty() ? null : byRule.get(model.firstNameOf(rule));
+    }
+
+    public boolean holds(Model model, String rule) {
+        return of(model, rule) instanceof Pause pause && pause.last().paused();
+    }
+
+    /** Returns the first names of the paused rules, in order. */
+    public List<String> paused() {
+        return byRule.entrySet().stream()
+                .filter(one -> one.getValue().last().paused())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns a copy after a change. Resuming once more only sets the rate. */
+    public RulePauses after(String firstName, ScheduleChange change, @Nullable Integer rate) {
+        var earlier = byRule.get(firstName) instanceof Pause pause ? pause.changes() : List.<ScheduleChange>of();
+        if (earlier.isEmpty() && !change.paused()) {
+            return this;
+        }
+        boolean isRepeated = !earlier.isEmpty() && earlier.getFirst().paused() == change.paused();
+        var next = new TreeMap<>(byRule);
+        next.put(firstName, new Pause(isRepeated ? earlier : ScheduleChange.before(change, earlier), rate));
+        return new RulePauses(next);
+    }
+}

@@ -1,0 +1,41 @@
+package kontor.kernel.purge;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Store;
+import kontor.kernel.run.RunHost;
+import org.jetbrains.annotations.ApiStatus;
+
+/** What purging needs of a node. All calls block. */
+@ApiStatus.Internal
+public interface PurgeHost {
+    Model model();
+
+    Store store();
+
+    Instant now();
+
+    RetentionPeriods periods();
+
+    /** Returns the period of the runs of a rule that has none of its own. */
+    Duration usualPeriod();
+
+    /** Changes the periods durably. The change may be applied more than once. */
+    void changePeriods(UnaryOperator<RetentionPeriods> change);
+
+    /** Does the work for some entities, perhaps in parallel, at a time when no backup is reading the store. */
+    <T> List<T> forEach(List<String> ids, Function<String, T> work);
+
+    RunHost.EntityAnswer ask(RunHost.EntityRequest request);
+
+    /** Says that a history which mentions a file is about to be deleted. */
+    void releaseFile(String file);
+
+    /** Deletes what the node keeps outside an entity's row and history, up to the version of its tombstone. */
+    void deleteDerived(NounModel noun, String id, long version);
+}

@@ -1,0 +1,169 @@
+package kontor.kernel.purge;
+
+import static kontor.kernel.port.Futures.await;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kontor.kernel.backend.Parallel;
+import kontor.kernel.entity.EntityCommand;
+import kontor.kernel.entity.EntityEvent;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.HistoryCheckpoint;
+import kontor.kernel.entity.HistorySource;
+import kontor.kernel.entity.StepKey;
+import kontor.kernel.entity.Tombstone;
+import kontor.kernel.entity.Triggers;
+import kontor.kernel.entity.UniqueValues;
+import kontor.kernel.file.FileIds;
+import kontor.kernel.message.Cause;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Meaning;
+import kontor.kernel.port.Store.Page;
+import kontor.kernel.run.RunHost;
+import kontor.sdk.KontorException;
+import kontor.sdk.spi.Code;
+import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Purges matching entities one by one, and decides what each must leave behind. Repeating a call is safe. All calls block. */
+@ApiStatus.Internal
+public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
+    private static final int TRIES = 20;
+
+    /** By then nothing that the last write has begun is under way, such as the release of a unique value. */
+    private static final Duration SETTLED = Duration.ofMinutes(30);
+
+    /**
+     * Purges an entity because a person has asked for it. Returns why it stays; null if it is gone.
+     *
+     * @param asked an entity that was created after this stays
+     * @param beforehand runs when nothing speaks against the purge
+     */
+    public @Nullable String onRequest(String id, Instant asked, @Nullable String by, Runnable beforehand) {
+        var history = new History(id);
+        for (int i = 0; i < TRIES; i++) {
+            var entity = rows.read(id);
+            if (entity.version() == 0 || Tombstone.is(entity)) {
+                host.deleteDerived(rows.noun(), id, entity.version());
+                return null;
+            }
+            if (!rows.has(id, entity)
+                    || Objects.requireNonNull(entity.createdAt()).isAfter(asked)) {
+                return "it has changed since the job began";
+            }
+            if (BuiltInRows.objection(host, runs, rows.noun(), entity, false) instanceof String reason) {
+                return reason;
+            }
+            if (i == 0) {
+                beforehand.run();
+            }
+            history.readOn();
+            boolean vanishes = rows.noun().fact() && mayVanish(id, entity) && !mayBeRepeated(id);
+            if (replace(id, entity, vanishes ? Tombstone.NONE : Tombstone.BARRING, by)) {
+                return null;
+            }
+        }
+        return "it is written all the time; pause the rule that writes it, and purge it again";
+    }
+
+    /** Purges an entity that has expired, or removes a tombstone, unless a run still needs it. Returns whether an entity has gone. */
+    boolean expire(String id) {
+        var entity = rows.read(id);
+        if (Tombstone.is(entity)) {
+            if (mayVanish(id, entity) && !mayBeRepeated(id)) {
+                host.deleteDerived(rows.noun(), id, entity.version());
+                replace(id, entity, Tombstone.NONE, null);
+            }
+            return false;
+        }
+        if (!rows.has(id, entity)
+                || BuiltInRows.objection(host, runs, rows.noun(), entity, true) != null
+                || !runs.about(id).isEmpty()
+                || mayBeRepeated(id)) {
+            return false;
+        }
+        new History(id).readOn();
+        return replace(id, entity, mayVanish(id, entity) ? Tombstone.NONE : Tombstone.PLAIN, null);
+    }
+
+    /** Releases the files of a history. It reads each event once, so that it can catch up with a busy entity. */
+    private final class History {
+        private final String id;
+        private long read;
+
+        History(String id) {
+            this.id = id;
+        }
+
+        void readOn() {
+            var files = new HashSet<String>();
+            events(id, read).forEach(event -> {
+                files.addAll(FileIds.mentioned(event.change()));
+                read = event.version();
+            });
+            files.forEach(host::releaseFile);
+        }
+    }
+
+    private Stream<EntityEvent> events(String id, long from) {
+        return HistorySource.events(
+                after -> await(host.store().history(rows.noun().name(), id, Math.max(from, after), Parallel.PAGE)));
+    }
+
+    private boolean mayBeRepeated(String id) {
+        return events(id, 0)
+                .anyMatch(event -> Tombstone.of(event) == Tombstone.BARRING
+                        ? runs.anyUntil(event.time())
+                        : runs.mayRepeat(event.key()));
+    }
+
+    /** Whether a new entity with this id could begin at version 1. */
+    private boolean mayVanish(String id, EntityState entity) {
+        var noun = rows.noun();
+        boolean leavesNothing = Tombstone.is(entity)
+                || !(UniqueValues.any(noun) || Meaning.any(noun) || entity.version() >= HistoryCheckpoint.INTERVAL);
+        return leavesNothing
+                && Objects.requireNonNull(entity.updatedAt()).plus(SETTLED).isBefore(host.now())
+                && !hasMessages(id, entity);
+    }
+
+    private boolean hasMessages(String id, EntityState entity) {
+        var store = host.store();
+        // Beyond a few versions the index is cheaper. It may also find the messages of another noun with this id.
+        if (store.indexesSubjects() && entity.version() > HistoryCheckpoint.INTERVAL) {
+            return Page.all(cursor -> await(store.messagesAbout(id, null, null, Parallel.PAGE, cursor)))
+                    .anyMatch(logged -> logged.message().source().equals(Message.DB));
+        }
+        return LongStream.iterate(entity.version(), version -> version > 0, version -> version - 1)
+                .boxed()
+                .flatMap(version -> Triggers.messageIds(host.model(), rows.noun(), id, version))
+                .anyMatch(message -> await(store.message(Message.DB, message)).isPresent());
+    }
+
+    /** Returns false if the entity was written meanwhile. */
+    private boolean replace(String id, EntityState entity, Tombstone leaves, @Nullable String by) {
+        var command = new EntityCommand.Purge(leaves, entity.version(), Objects.requireNonNull(entity.updatedAt()));
+        var answer = host.ask(new RunHost.EntityRequest(
+                rows.noun(),
+                id,
+                command,
+                new StepKey("purge", 0, ""),
+                false,
+                Cause.ofCaller(by),
+                0,
+                host.now(),
+                false));
+        if (answer instanceof RunHost.EntityAnswer.Unavailable(var detail)) {
+            throw new KontorException(Code.NODE_UNAVAILABLE, detail);
+        }
+        boolean isDone = answer instanceof RunHost.EntityAnswer.Done;
+        if (isDone && leaves != Tombstone.NONE) {
+            host.deleteDerived(rows.noun(), id, entity.version() + 1);
+        }
+        return isDone;
+    }
+}

@@ -1,0 +1,45 @@
+package kontor.store.spi;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import kontor.kernel.entity.Triggers;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.VerbModel;
+import kontor.store.journal.PlainJournal;
+import org.jetbrains.annotations.ApiStatus;
+
+/** Since when the log has had all messages of each type that is stored only while some code listens. */
+@ApiStatus.Internal
+public record LoggedTypes(Map<String, Instant> since) {
+    static JournalDocument<LoggedTypes> of(PlainJournal journal) {
+        return new JournalDocument<>(
+                journal, JournalName.LOGGED_TYPES.text(), LoggedTypes.class, new LoggedTypes(Map.of()));
+    }
+
+    /** Records the types that a release stores. Blocks. */
+    public static void follow(PlainJournal journal, Model model, Instant now) {
+        of(journal).update(before -> {
+            var since = new TreeMap<String, Instant>();
+            for (var type : model.types()) {
+                if (model.verb(type) instanceof VerbModel verb
+                        && Triggers.isOnDemand(model, verb)
+                        && Triggers.isStored(model, verb)) {
+                    since.put(
+                            type, before.under(model.lineage().spellings(type)).orElse(now));
+                }
+            }
+            return new LoggedTypes(since);
+        });
+    }
+
+    /** Returns the time of the type with these names, or the latest of all if none is given. */
+    Optional<Instant> under(List<String> names) {
+        return (names.isEmpty() ? since.keySet() : names)
+                .stream().map(since::get).filter(Objects::nonNull).max(Comparator.naturalOrder());
+    }
+}

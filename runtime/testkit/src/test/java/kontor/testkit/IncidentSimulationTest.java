@@ -1,0 +1,332 @@
+package kontor.testkit;
+
+import static kontor.sdk.Do.days;
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.on;
+import static kontor.sdk.Do.sleep;
+import static kontor.testkit.Playthrough.join;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kontor.kernel.backend.CleanUp;
+import kontor.kernel.backend.Cutoffs;
+import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
+import kontor.kernel.message.Admission;
+import kontor.kernel.message.Message;
+import kontor.kernel.model.Json;
+import kontor.kernel.model.Model;
+import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.Write;
+import kontor.kernel.purge.Expiry;
+import kontor.kernel.purge.MatchingRows;
+import kontor.kernel.purge.RetentionPeriods;
+import kontor.kernel.purge.RowPurge;
+import kontor.kernel.purge.UnfinishedRuns;
+import kontor.kernel.run.Retention;
+import kontor.kernel.run.RunRecord;
+import kontor.kernel.run.RunState;
+import kontor.kernel.shard.ShardEvent;
+import kontor.kernel.shard.ShardRecord;
+import kontor.kernel.where.Filter;
+import kontor.sdk.Business;
+import kontor.sdk.KontorException;
+import kontor.sdk.Retry;
+import kontor.sdk.Rule;
+import kontor.seeds.Seeds;
+import kontor.seeds.Simulator;
+import kontor.testkit.memory.MemoryStore;
+import kontor.testkit.simulation.Dice;
+import kontor.testkit.simulation.VirtualPurges;
+import kontor.testkit.virtual.Chance;
+import kontor.testkit.virtual.VirtualNode;
+import kontor.testkit.virtual.Witness;
+import kontor.testkit.words.$;
+import kontor.testkit.words.Tally;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rules are paused and entities are purged at any moment, on a node that crashes. */
+class IncidentSimulationTest {
+    private static final int SEEDS = 60;
+    private static final Model MODEL = RehearsalModel.model(List.of(Desk.class));
+    private static final NounModel TALLY = Objects.requireNonNull(MODEL.noun("Tally"));
+    private static final List<String> SUBJECTS = List.of("a", "b", "c");
+
+    static final class Desk implements Business {
+        final Rule hit = on($.Tally.hit, one -> note("hit", one)).inOrder();
+        final Rule claimed = on($.Tally.claimed, one -> note("claimed", one))
+                .inOrder()
+                .concurrency(1)
+                .shared("partner");
+        final Rule housed = on($.Tally.housed, one -> note("housed", one))
+                .inOrder()
+                .concurrency(1)
+                .shared("partner");
+        final Rule dozed = on($.Tally.dozed, one -> {
+            sleep(days(10));
+            note("dozed", one);
+        });
+
+        final Rule raced = on($.Tally.raced, one -> {
+                    db.get($.Tally, "hitfix");
+                    note("raced", one);
+                })
+                .retry(Retry.never());
+
+        private static void note(String rule, Tally.Hit hit) {
+            db.upsert($.Tally, rule + hit.tally(), $.Tally.hits.plus(1L));
+            db.upsert($.Tally, rule + hit.tally(), $.Tally.seen.append(hit.number()));
+        }
+    }
+
+    private static final class Life implements Witness {
+        final MemoryStore store = new MemoryStore(MODEL, Simulation.SHAPE.shards());
+        final Map<String, List<Long>> sent = new TreeMap<>();
+        final List<Stored> writes = new ArrayList<>();
+        final VirtualNode node;
+        long number;
+
+        Life(Chance chance) {
+            node = new VirtualNode(
+                    Simulation.SHAPE, MODEL, store, Witness.Call::request, chance, this, Simulation.START);
+        }
+
+        @Override
+        public void wrote(Write write, Instant at) {
+            writes.addAll(Write.entitiesOf(write));
+            for (var event : write instanceof ShardRecord record ? record.events() : List.<ShardEvent>of()) {
+                if (event instanceof ShardEvent.Accepted(var message, var _)
+                        && message.source().equals(Message.EVENTS)) {
+                    sent.computeIfAbsent(
+                                    message.type().substring("Tally.".length()) + message.subject(),
+                                    _ -> new ArrayList<>())
+                            .add(message.data().path("number").asLong());
+                }
+            }
+        }
+
+        void send(String verb, String subject) {
+            number++;
+            var data = Json.of(new Tally.Hit(subject, "", number));
+            node.submit(Admission.admit(
+                    MODEL,
+                    new Admission.Inbound(
+                            "m" + number, Message.EVENTS, "Tally." + verb, null, node.now(), data, "", null)));
+        }
+
+        EntityState row(String id) {
+            return join(store.entity("Tally", id)).orElse(EntityState.NONE);
+        }
+
+        void assertDoneInOrder(String verb) {
+            sent.forEach((id, numbers) -> {
+                if (id.startsWith(verb)) {
+                    var tally = Json.of(row(id).state());
+                    assertThat(tally.path("seen").valueStream().map(JsonNode::asLong))
+                            .as(id)
+                            .containsExactlyElementsOf(numbers);
+                    assertThat(tally.path("hits").asInt()).isEqualTo(numbers.size());
+                }
+            });
+        }
+
+        VirtualPurges host(Duration keep) {
+            return new VirtualPurges(
+                    node,
+                    MODEL,
+                    store,
+                    RetentionPeriods.NONE.with("Tally", new RetentionPeriods.Setting(keep, null, node.now())));
+        }
+
+        void purge(String id) {
+            new RowPurge(host(days(1)), new MatchingRows(store, TALLY, Filter.EVERY), new UnfinishedRuns(store))
+                    .onRequest(id, Instant.MAX, null, () -> {});
+        }
+    }
+
+    @Test
+    @Simulator
+    void pausedRulesStandStillBesideOthersAndThenDoAllTheirWorkOnceAndInOrder() {
+        var verbs = List.of("hit", "claimed", "housed");
+        Seeds.first(SEEDS).forEach(seed -> {
+            var dice = new Dice(seed);
+            var random = dice.random().split();
+            var life = new Life(dice);
+            for (int i = 0; i < 40; i++) {
+                life.send(verbs.get(random.nextInt(3)), SUBJECTS.get(random.nextInt(3)));
+                life.node.work(random.nextInt(40));
+                if (random.nextInt(3) == 0) {
+                    life.node.setPaused(
+                            "Desk." + verbs.get(random.nextInt(2)),
+                            random.nextBoolean(),
+                            random.nextBoolean() ? 1 : null);
+                }
+            }
+            verbs.subList(0, 2).forEach(verb -> life.node.setPaused("Desk." + verb, true, null));
+            if (random.nextBoolean()) {
+                life.node.crash();
+            }
+            dice.calm();
+            life.node.advance(Duration.ofHours(1));
+            life.writes.clear();
+            verbs.forEach(verb -> life.send(verb, "a"));
+            life.node.advance(Duration.ofHours(1));
+            assertThat(life.writes).allMatch(write -> write.id().startsWith("housed"));
+            life.assertDoneInOrder("housed");
+
+            verbs.forEach(verb -> life.node.setPaused("Desk." + verb, false, 2));
+            life.node.advance(Duration.ofHours(1));
+            life.assertDoneInOrder("");
+            assertThat(life.store.everyRun()).allMatch(run -> run.state() == RunState.COMPLETED && run.error() == null);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedRunsThatAreRetriedDuringAPauseGoBeforeTheLaterOnes(boolean crashesAgain) {
+        var life = new Life(Chance.NONE);
+        for (int i = 0; i < 6; i++) {
+            life.node.setPaused("Desk.raced", i >= 3, null);
+            life.send("raced", "a");
+            life.node.awaitIdle();
+        }
+        life.send("hit", "fix");
+        life.node.crash();
+        life.node.awaitIdle();
+        for (var run :
+                join(life.store.runs(RunState.FAILED, null, 9, null)).items().reversed()) {
+            life.node.operate(run.id(), Operation.RETRY);
+            life.node.awaitIdle();
+        }
+        if (crashesAgain) {
+            life.node.crash();
+        }
+        life.node.setPaused("Desk.raced", false, null);
+        life.node.awaitIdle();
+
+        life.assertDoneInOrder("raced");
+    }
+
+    @Test
+    void aRateSpacesOutTheRunsThatWereHeldAndNoLaterOnes() {
+        var life = new Life(Chance.NONE);
+        life.node.setPaused("Desk.hit", true, null);
+        IntStream.range(0, 100).forEach(i -> life.send("hit", "s" + i % 7));
+        life.node.advance(days(1));
+        life.node.crash();
+        life.node.setPaused("Desk.hit", false, 5);
+        life.node.advance(Duration.ofSeconds(10));
+        assertThat(life.writes.size() / 2).isBetween(45, 55);
+
+        life.node.advance(Duration.ofSeconds(15));
+        IntStream.range(0, 100).forEach(_ -> life.send("hit", "late"));
+        life.node.awaitIdle();
+        life.assertDoneInOrder("");
+    }
+
+    @Test
+    @Simulator
+    void noStepTakesEffectTwiceOrBringsBackAPurgedEntity() {
+        Seeds.first(SEEDS).forEach(seed -> {
+            var dice = new Dice(seed);
+            var random = dice.random().split();
+            var life = new Life(dice);
+            for (int i = 0; i < 60; i++) {
+                life.send("hit", SUBJECTS.get(random.nextInt(3)));
+                life.node.work(random.nextInt(50));
+                try {
+                    switch (random.nextInt(8)) {
+                        case 0 -> life.purge("hit" + SUBJECTS.get(random.nextInt(3)));
+                        case 1 -> new Expiry(life.host(days(-1))).run(TALLY);
+                        case 2 -> life.node.crash();
+                        case 3 -> life.node.advance(Duration.ofSeconds(3));
+                        default -> life.node.work(5);
+                    }
+                } catch (KontorException e) {
+                    assertThat(e.code()).isEqualTo("KON-1503");
+                }
+            }
+            dice.calm();
+            life.node.advance(days(3));
+
+            var ofRuns = life.writes.stream()
+                    .filter(write -> Tombstone.of(write.event()) == null)
+                    .toList();
+            assertThat(ofRuns).extracting(write -> write.event().key()).doesNotHaveDuplicates();
+            for (var purge : life.writes.stream()
+                    .filter(write -> Tombstone.of(write.event()) == Tombstone.BARRING)
+                    .toList()) {
+                assertThat(ofRuns)
+                        .filteredOn(write -> write.id().equals(purge.id())
+                                && write.before().version() == purge.after().version())
+                        .allMatch(
+                                write -> join(life.store.run(write.event().key().run()))
+                                        .orElseThrow()
+                                        .run()
+                                        .startedAt()
+                                        .isAfter(purge.event().time()));
+            }
+            assertThat(life.store.everyRun())
+                    .filteredOn(run -> run.state() != RunState.COMPLETED)
+                    .allMatch(run -> run.error() != null && run.error().code().equals("KON-2418"));
+            assertThat(join(life.store.problems(null))).isEmpty();
+        });
+    }
+
+    @Test
+    void anEntityOutlivesItsPeriodWhileARunIsAboutItAndItsTombstoneGoesWithItsMessages() {
+        var life = new Life(Chance.NONE);
+        life.node.retain(Retention.DEFAULT);
+        var expiry = new Expiry(life.host(days(2)));
+        life.send("hit", "a");
+        life.send("dozed", "hita");
+        life.node.advance(days(5));
+        assertThat(expiry.run(TALLY)).isZero();
+
+        life.node.advance(days(6));
+        assertThat(expiry.run(TALLY)).isOne();
+        life.node.advance(days(1));
+        expiry.run(TALLY);
+        assertThat(Tombstone.is(life.row("hita"))).isTrue();
+
+        life.node.advance(days(30));
+        expiry.run(TALLY);
+        assertThat(life.row("hita")).isEqualTo(EntityState.NONE);
+        life.send("hit", "a");
+        life.node.awaitIdle();
+        assertThat(life.row("hita").version()).isEqualTo(2);
+    }
+
+    @Test
+    void theRunsOfEachRuleAreKeptForItsOwnPeriod() {
+        var life = new Life(Chance.NONE);
+        List.of("hit", "claimed", "housed", "dozed").forEach(verb -> life.send(verb, "a"));
+        var periods = Map.of("Desk.hit", days(1), "Desk.claimed", days(100));
+        var left = new ArrayList<String>();
+        for (int day : List.of(2, 35, 45, 101)) {
+            life.node.advanceTo(Simulation.START.plus(days(day)));
+            new CleanUp(life.store, () -> MODEL, Runnable::run)
+                    .run(Cutoffs.at(life.node.now(), days(30), periods), _ -> {});
+            left.add(join(life.store.runs(null, null, 1_000, null)).items().stream()
+                    .map(RunRecord::rule)
+                    .filter(rule -> rule.startsWith("Desk."))
+                    .sorted()
+                    .collect(Collectors.joining(" ")));
+        }
+        assertThat(left)
+                .containsExactly("Desk.claimed Desk.dozed Desk.housed", "Desk.claimed Desk.dozed", "Desk.claimed", "");
+    }
+}
