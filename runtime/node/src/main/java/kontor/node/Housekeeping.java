@@ -36,6 +36,7 @@ import kontor.store.personal.MessageKeys;
 import kontor.store.personal.PersonalStore;
 import kontor.store.personal.SealedResults;
 import kontor.store.spi.CheckpointWriter;
+import kontor.store.spi.LoggedTypes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +76,7 @@ final class Housekeeping implements AutoCloseable {
         var checkpoints = new CheckpointWriter(store, () -> model.get().nouns());
         this.histories = new HistoryUpkeep(checkpoints, parts.followsEarlierVersion());
 
+        noteLoggedTypes(model.get());
         var before = PekkoNode.CLOCK.instant().minus(config.retention());
         measure(before);
         if (parts.followsEarlierVersion()) {
@@ -91,6 +93,13 @@ final class Housekeeping implements AutoCloseable {
                     .forEach(doubtful::add);
             doubtful.lines().forEach(LOG::warn);
         }
+    }
+
+    // A node must start on a full disk, too.
+    void noteLoggedTypes(Model release) {
+        attempt(
+                "the types that this release logs could not be recorded",
+                () -> LoggedTypes.follow(store.plain(), release, PekkoNode.CLOCK.instant()));
     }
 
     void startCheckpoints() throws InterruptedException {
@@ -155,6 +164,7 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void pass() {
+        noteLoggedTypes(model.get());
         prune();
         attempt(
                 "unique personal values could not be claimed",

@@ -178,7 +178,7 @@ public final class KontorNode implements AutoCloseable {
                     parts.webhooks()
                             .before(ingress::serve)
                             .andThen(parts.links()::check)
-                            .andThen(next -> NodeParts.noteLoggedTypes(store, next.model())));
+                            .andThen(next -> housekeeping.noteLoggedTypes(next.model())));
             ingress.keepFigures(config.data(), cluster == null ? null : cluster.host() + "-" + cluster.port());
             return new KontorNode(config, entry, parts, pekko, ingress, spans, housekeeping);
         } catch (RuntimeException | InterruptedException e) {

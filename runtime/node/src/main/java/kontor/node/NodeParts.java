@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Deque;
 import kontor.ingress.NodeMeters;
 import kontor.ingress.access.Keys;
-import kontor.kernel.model.Model;
 import kontor.node.config.NodeConfig;
 import kontor.node.move.NodePresence;
 import kontor.node.ownership.StorageOwnership;
@@ -17,11 +16,9 @@ import kontor.node.restore.Timelines;
 import kontor.node.webhook.NodeWebhooks;
 import kontor.pekko.ListedNodes;
 import kontor.pekko.PekkoNode;
-import kontor.sdk.KontorException;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.MessageKeys;
 import kontor.store.personal.PersonalStore;
-import kontor.store.spi.LoggedTypes;
 import kontor.store.spi.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +81,6 @@ record NodeParts(
                         && calls.allowSteps()
                         && !new StoredPause(store, PekkoNode.CLOCK).state().paused());
         opened.push(deployments::close);
-        noteLoggedTypes(store, deployments.live().get());
         var webhooks = new NodeWebhooks(config.connectors().webhooks(), store, deployments.live(), inCluster);
         opened.push(webhooks::close);
         var pause = StoredPause.ofNode(store, paused, inCluster);
@@ -102,15 +98,6 @@ record NodeParts(
                 webhooks,
                 pause,
                 followsEarlierVersion);
-    }
-
-    // A node must start on a full disk, too.
-    static void noteLoggedTypes(JournalStore store, Model model) {
-        try {
-            LoggedTypes.follow(store.plain(), model, PekkoNode.CLOCK.instant());
-        } catch (KontorException e) {
-            LOG.warn("the types that this release logs could not be recorded, so a stream may miss a gap", e);
-        }
     }
 
     private static boolean noteEarlierVersion(NodeConfig config, JournalStore store, StorageOwnership ownership) {

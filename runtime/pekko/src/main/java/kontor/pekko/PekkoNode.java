@@ -224,8 +224,7 @@ public final class PekkoNode implements AutoCloseable {
         // The region and the context refer to each other. No actor is created before the first message.
         var context = new CompletableFuture<NodeContext>();
         var region = region(system, context, settings, reports);
-        var all = new TreeMap<>(connectors);
-        all.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
+        connectors.put(RatesConnector.NAME, new RatesConnector(system, region, settings.shards()));
         var localShards = new LocalShards();
         var homes = new Homes();
         var status = new NodeStatus(settings.shards(), meters);
@@ -247,7 +246,7 @@ public final class PekkoNode implements AutoCloseable {
                 region,
                 model,
                 store,
-                all,
+                connectors,
                 CLOCK,
                 stamps,
                 settings,

@@ -245,7 +245,7 @@ final class PekkoRunHost implements RunHost {
             runs.forget(execution.run, execution.token);
             abandon();
         }
-        if (node.pause().rules().holds(model, ticket.run().rule())) {
+        if (node.pause().rules().holds(model.firstNameOf(ticket.run().rule()))) {
             suspend(progress, new Suspension.Paused());
         }
         followDeployment(progress);

@@ -1,7 +1,10 @@
 package kontor.testkit;
 
+import static kontor.sdk.Do.about;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.first;
+import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
 import static kontor.testkit.Playthrough.join;
@@ -85,6 +88,20 @@ class IncidentSimulationTest {
                     note("raced", one);
                 })
                 .retry(Retry.never());
+
+        final Rule listened = on($.Tally.listened, one -> {
+            if (next($.Tally.toggled, about(one.tally()), days(1)).isEmpty()) {
+                note("listened", one);
+            }
+        });
+        final Rule gathered = on($.Tally.gathered, one -> {
+            first(List.of(1), Integer.class, days(3), item -> {
+                sleep(days(1));
+                sleep(days(1));
+                return item;
+            });
+            note("gathered", one);
+        });
 
         private static void note(String rule, Tally.Hit hit) {
             db.upsert($.Tally, rule + hit.tally(), $.Tally.hits.plus(1L));
@@ -221,6 +238,37 @@ class IncidentSimulationTest {
     }
 
     @Test
+    void aPauseNeitherLetsALateMessageCountNorUsesUpTheTimeOfBranches() {
+        var life = new Life(Chance.NONE);
+        var verbs = List.of("listened", "gathered");
+        verbs.forEach(verb -> life.send(verb, "a"));
+        life.node.awaitIdle();
+        verbs.forEach(verb -> life.node.setPaused("Desk." + verb, true, null));
+        life.node.advance(days(5));
+        life.send("toggled", "a");
+        life.node.awaitIdle();
+        verbs.forEach(verb -> life.node.setPaused("Desk." + verb, false, null));
+        life.node.advance(days(2));
+
+        verbs.forEach(life::assertDoneInOrder);
+    }
+
+    @Test
+    void runsThatWaitForTheRateLeaveASharedLimitToOthers() {
+        var life = new Life(Chance.NONE);
+        life.node.setPaused("Desk.claimed", true, null);
+        IntStream.range(0, 30).forEach(i -> life.send("claimed", "s" + i % 10));
+        life.node.advance(days(1));
+        life.node.setPaused("Desk.claimed", false, 1);
+        life.node.advance(Duration.ofSeconds(15));
+        assertThat(life.writes.size() / 2).isBetween(13, 17);
+
+        life.send("housed", "a");
+        life.node.awaitIdle();
+        life.assertDoneInOrder("housed");
+    }
+
+    @Test
     void aRateSpacesOutTheRunsThatWereHeldAndNoLaterOnes() {
         var life = new Life(Chance.NONE);
         life.node.setPaused("Desk.hit", true, null);
@@ -271,7 +319,7 @@ class IncidentSimulationTest {
                     .toList()) {
                 assertThat(ofRuns)
                         .filteredOn(write -> write.id().equals(purge.id())
-                                && write.before().version() == purge.after().version())
+                                && write.before().version() >= purge.after().version())
                         .allMatch(
                                 write -> join(life.store.run(write.event().key().run()))
                                         .orElseThrow()

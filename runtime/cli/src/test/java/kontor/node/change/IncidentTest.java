@@ -197,6 +197,10 @@ class IncidentTest {
         assertThat(bank.write("POST", "/db/Loan/b/replay", "").path("matches").asBoolean())
                 .isTrue();
         assertThat(bank.count("Loan", "{}")).isEqualTo(2);
+        purgeInvoices(bank);
+    }
+
+    private static void purgeInvoices(Operator bank) {
 
         bank.awaitState(bank.send("Loan.billed", "{'id':'x','number':0}"), "completed");
         succeeds(bank, "purge Invoice --all --yes");

@@ -36,16 +36,14 @@ final class EarlierEffect {
                 });
     }
 
-    /** Refuses a step of a run from before a purge if it would bring the entity back, or may repeat an effect. */
+    /** Refuses a step of a run from before a purge if it would bring the entity back, or write the one that now has its id. */
     static CompletionStage<Optional<EntityAnswer>> refusalAfterPurge(
             Store store, EntityRequest request, EntityState state) {
         var asked = new Entities.Asked(request.key(), null, request.since());
         boolean isAtRisk = Tombstone.is(state)
                 ? Entities.decide(request.noun(), request.id(), state, request.command(), asked)
                         instanceof Decision.Happens
-                : !request.first()
-                        && state.createdAt() instanceof Instant created
-                        && !created.isBefore(request.since());
+                : mayHaveReplacedAnother(state, request.since());
         if (!isAtRisk) {
             return CompletableFuture.completedStage(Optional.empty());
         }
@@ -59,6 +57,11 @@ final class EarlierEffect {
                                 request.noun().name() + " '" + request.id() + "' was purged at " + purge.time()
                                         + ", after this run began, so the run cannot write it; cancel the run, or send a new message",
                                 List.of())));
+    }
+
+    /** Whether an entity was created since an instant, and has enough versions for an earlier creation and a purge. */
+    static boolean mayHaveReplacedAnother(EntityState state, Instant since) {
+        return state.version() > 2 && state.createdAt() instanceof Instant created && !created.isBefore(since);
     }
 
     private static EntityAnswer answer(EntityRequest request, EntityState before, EntityEvent event) {

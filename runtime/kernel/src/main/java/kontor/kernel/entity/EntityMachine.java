@@ -67,6 +67,9 @@ public final class EntityMachine {
     private boolean stopping;
     private boolean isSpent;
 
+    /** No purge bars the runs that began at this time or later. */
+    private Instant unbarred;
+
     /** Carries out the machine's decisions. Results come back through {@link #handle}, never from within these calls. */
     public interface Host {
         /**
@@ -159,6 +162,7 @@ public final class EntityMachine {
         this.writes = writes;
         this.host = host;
         this.attempts = attempts;
+        this.unbarred = state.version() < 2 ? Instant.MIN : Instant.MAX;
         this.leases = host.leases();
         this.reservation = host.reservation();
         this.isInherited = reservation != null;
@@ -181,6 +185,7 @@ public final class EntityMachine {
             case EntityInput.LookedUp(var earlier)
             when phase instanceof Phase.LookingUp -> {
                 if (earlier == null) {
+                    noteUnbarred(steps.element().request().since());
                     decide(now);
                 } else {
                     finish(earlier);
@@ -313,8 +318,16 @@ public final class EntityMachine {
                 && attempts.mustLook(state, request.key(), request.first(), request.since())) {
             // A transaction that is tried again has had no effect, so it needs no look.
             lookUp(store -> EarlierEffect.find(store, request, current));
+        } else if (request.since().isBefore(unbarred) && EarlierEffect.mayHaveReplacedAnother(state, request.since())) {
+            lookUp(store -> EarlierEffect.refusalAfterPurge(store, request, current));
         } else {
             decide(now);
+        }
+    }
+
+    private void noteUnbarred(Instant since) {
+        if (!Tombstone.is(state) && since.isBefore(unbarred)) {
+            unbarred = since;
         }
     }
 

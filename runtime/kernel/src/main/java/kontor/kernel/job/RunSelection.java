@@ -3,6 +3,7 @@ package kontor.kernel.job;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -78,6 +79,27 @@ public record RunSelection(
                             case WAKE -> run.state() == RunState.SLEEPING || run.state() == RunState.RETRYING;
                             case NEWEST, CANCEL, UNDO -> !run.state().ended();
                         });
+    }
+
+    /** Whether a run may be in both selections at once. */
+    public boolean overlaps(RunSelection other) {
+        return agree(state, other.state)
+                && agree(subject, other.subject)
+                && agree(release, other.release)
+                && agree(upper(error), upper(other.error))
+                && (agree(rule, other.rule) || wasNamed(other.rule) || other.wasNamed(rule));
+    }
+
+    private static boolean agree(@Nullable Object one, @Nullable Object other) {
+        return one == null || other == null || one.equals(other);
+    }
+
+    private static @Nullable String upper(@Nullable String code) {
+        return code == null ? null : code.toUpperCase(Locale.ROOT);
+    }
+
+    private boolean wasNamed(@Nullable String name) {
+        return formerNames != null && formerNames.contains(name);
     }
 
     public RunSelection withSubjectHidden() {

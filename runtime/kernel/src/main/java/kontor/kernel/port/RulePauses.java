@@ -1,9 +1,11 @@
 package kontor.kernel.port;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kontor.kernel.model.Model;
 import kontor.kernel.schedule.ScheduleChange;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +25,27 @@ public record RulePauses(Map<String, Pause> byRule) {
         public ScheduleChange last() {
             return changes.getFirst();
         }
+
+        /** Returns for how long the pauses that have ended held the rule after an instant. */
+        public Duration lengthSince(Instant start) {
+            var length = Duration.ZERO;
+            for (int i = 0; i + 1 < changes.size(); i++) {
+                var end = changes.get(i);
+                if (!end.paused() && end.at().isAfter(start)) {
+                    length = length.plus(Duration.between(
+                            Collections.max(List.of(start, changes.get(i + 1).at())), end.at()));
+                }
+            }
+            return length;
+        }
     }
 
-    public @Nullable Pause of(Model model, String rule) {
-        return byRule.isEmpty() ? null : byRule.get(model.firstNameOf(rule));
+    public @Nullable Pause of(String firstName) {
+        return byRule.get(firstName);
     }
 
-    public boolean holds(Model model, String rule) {
-        return of(model, rule) instanceof Pause pause && pause.last().paused();
+    public boolean holds(String firstName) {
+        return of(firstName) instanceof Pause pause && pause.last().paused();
     }
 
     /** Returns the first names of the paused rules, in order. */

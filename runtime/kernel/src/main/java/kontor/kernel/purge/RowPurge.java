@@ -44,7 +44,7 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
      * @param beforehand runs when nothing speaks against the purge
      */
     public @Nullable String onRequest(String id, Instant asked, @Nullable String by, Runnable beforehand) {
-        var history = new History(id);
+        var files = new FileRelease(id);
         for (int i = 0; i < TRIES; i++) {
             var entity = rows.read(id);
             if (entity.version() == 0 || Tombstone.is(entity)) {
@@ -61,7 +61,7 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
             if (i == 0) {
                 beforehand.run();
             }
-            history.readOn();
+            files.readOn();
             boolean vanishes = rows.noun().fact() && mayVanish(id, entity) && !mayBeRepeated(id);
             if (replace(id, entity, vanishes ? Tombstone.NONE : Tombstone.BARRING, by)) {
                 return null;
@@ -83,19 +83,23 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
         if (!rows.has(id, entity)
                 || BuiltInRows.objection(host, runs, rows.noun(), entity, true) != null
                 || !runs.about(id).isEmpty()
-                || mayBeRepeated(id)) {
+                || hasUnrecordedStep(id)) {
             return false;
         }
-        new History(id).readOn();
-        return replace(id, entity, mayVanish(id, entity) ? Tombstone.NONE : Tombstone.PLAIN, null);
+        new FileRelease(id).readOn();
+        return replace(
+                id,
+                entity,
+                barsRuns(id) ? Tombstone.BARRING : mayVanish(id, entity) ? Tombstone.NONE : Tombstone.PLAIN,
+                null);
     }
 
     /** Releases the files of a history. It reads each event once, so that it can catch up with a busy entity. */
-    private final class History {
+    private final class FileRelease {
         private final String id;
         private long read;
 
-        History(String id) {
+        FileRelease(String id) {
             this.id = id;
         }
 
@@ -115,10 +119,17 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
     }
 
     private boolean mayBeRepeated(String id) {
+        return barsRuns(id) || hasUnrecordedStep(id);
+    }
+
+    private boolean barsRuns(String id) {
         return events(id, 0)
-                .anyMatch(event -> Tombstone.of(event) == Tombstone.BARRING
-                        ? runs.anyUntil(event.time())
-                        : runs.mayRepeat(event.key()));
+                .limit(1)
+                .anyMatch(first -> Tombstone.of(first) == Tombstone.BARRING && runs.anyUntil(first.time()));
+    }
+
+    private boolean hasUnrecordedStep(String id) {
+        return events(id, 0).anyMatch(event -> runs.mayRepeat(event.key()));
     }
 
     /** Whether a new entity with this id could begin at version 1. */

@@ -115,15 +115,23 @@ final class Passes {
                 && rule.flow().group() != null;
     }
 
-    // Other rules must not wait for its permits. Without them its route is not current, so it is planned again later.
+    // Other rules must not wait for its permits.
     private void setAside(Pass pass, Instant now, Out out) {
-        var kept = pass.route().stream()
-                .filter(stage -> stage.gate().isTurn() || !sharesLimits(pass))
-                .toList();
+        if (sharesLimits(pass)) {
+            returnLimits(pass, now, out);
+        } else {
+            passes.save(pass, out);
+            admitted.remove(pass.run());
+        }
+        reads.defer(pass.run());
+    }
+
+    /** Leaves an admitted run only its turn. Its route is then not current, so it passes its limits again before it executes. */
+    void returnLimits(Pass pass, Instant now, Out out) {
+        var kept = pass.route().stream().filter(stage -> stage.gate().isTurn()).toList();
         passes.release(pass, kept, false, now, out);
         passes.save(pass.holding(kept, Status.ADMITTED), out);
         admitted.remove(pass.run());
-        reads.defer(pass.run());
     }
 
     /** Takes the permits of shared limits from a run that a pause has stopped, and returns whether it had any. */

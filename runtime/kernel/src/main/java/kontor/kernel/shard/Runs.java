@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import kontor.kernel.flow.Pass;
 import kontor.kernel.flow.Pass.Status;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
@@ -48,6 +49,9 @@ final class Runs {
 
     /** The runs in memory whose turn has come before the transaction of an earlier attempt was applied. */
     private final Set<String> behindCommit = new HashSet<>();
+
+    /** The runs that the rate of a resumption has let pass, and that are at their gates again. */
+    private final Set<String> pastRate = new HashSet<>();
 
     private long tokens;
     private int executing;
@@ -226,15 +230,33 @@ final class Runs {
         if (!lacksMemory(run)) {
             return false;
         }
-        queue.store(
-                turns.find(run.id()) instanceof Place place
-                        ? place
-                        : join(
-                                run.id(),
-                                run.rule(),
-                                run.subject(),
-                                takesTurns(run, context.model().ruleOf(run))));
+        queue.store(placeOf(run));
         return true;
+    }
+
+    /** Leaves an admitted run in the store, without the permits of its limits, until the rate of a resumption lets it pass. */
+    boolean waitsForRate(RunRecord run, Pass pass, Instant due, Instant now, Out out) {
+        if (!context.paces(run.rule(), due) || pastRate.contains(run.id())) {
+            return false;
+        }
+        var place = placeOf(run);
+        if (place.due.equals(Instant.MAX)) {
+            pastRate.add(run.id());
+            return false;
+        }
+        passes.returnLimits(pass, now, out);
+        queue.store(place);
+        return true;
+    }
+
+    private Place placeOf(RunRecord run) {
+        return turns.find(run.id()) instanceof Place place
+                ? place
+                : join(
+                        run.id(),
+                        run.rule(),
+                        run.subject(),
+                        takesTurns(run, context.model().ruleOf(run)));
     }
 
     private Place join(String run, String rule, String subject, boolean takesTurns) {
@@ -255,7 +277,7 @@ final class Runs {
         place.start = loaded.start;
         place.isUntouched = loaded.steps.isEmpty() && loaded.start != Start.INTERRUPTED;
         place.isPastGates |= table.has(place.run);
-        place.due = place.due.isAfter(loaded.due) ? place.due : loaded.due;
+        place.due = pastRate.remove(place.run) ? Instant.MAX : place.due.isAfter(loaded.due) ? place.due : loaded.due;
         var hasTurn = place.hasTurn();
         var stays = hasTurn
                 ? before == Stage.GRANTED || queue.hasRoom(place)
@@ -405,6 +427,7 @@ final class Runs {
     // Unloads a run, and starts the next one that waits for its turn.
     void leave(LoadedRun loaded, Status resting, Instant now, Out out) {
         unload(loaded, now, out);
+        pastRate.remove(loaded.run.id());
         batches.left(loaded, now, out);
         if (resting != Status.EXECUTING) {
             passes.left(loaded.run, resting, now, out);

@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
@@ -63,7 +64,13 @@ final class ShardContext {
     }
 
     boolean isPaused(String rule) {
-        return pauses.holds(model, rule);
+        return pauses.holds(model.firstNameOf(rule));
+    }
+
+    Duration pausedSince(String rule, Instant start) {
+        return pauses.of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
+                ? pause.lengthSince(start)
+                : Duration.ZERO;
     }
 
     /** Returns the previous pauses. */
@@ -76,14 +83,14 @@ final class ShardContext {
 
     /** Whether a run that has been due since a time was held by a pause that has ended with a rate. */
     boolean paces(String rule, Instant due) {
-        return pauses.of(model, rule) instanceof RulePauses.Pause pause
+        return pauses.of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
                 && pause.rate() != null
                 && !due.isAfter(pause.last().at());
     }
 
     /** Returns whether that rate lets another run continue now, and counts it if so. */
     boolean takeFromRate(String rule) {
-        var pause = pauses.of(model, rule);
+        var pause = pauses.of(model.firstNameOf(rule));
         return rates == null || pause == null || pause.rate() == null || rates.take(rule, pause.rate());
     }
 

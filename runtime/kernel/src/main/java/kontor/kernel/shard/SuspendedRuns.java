@@ -1,7 +1,9 @@
 package kontor.kernel.shard;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import kontor.kernel.flow.Pass.Status;
@@ -24,6 +26,9 @@ import kontor.kernel.shard.ShardSnapshot.ListedRun;
 
 /** The runs that are only in the store. They resume after a crash, when their time has come, or when an answer arrives. */
 final class SuspendedRuns {
+    /** A timer that the store does not have must stay within the horizon of those in memory. */
+    private static final Duration LONGEST_TIMER = Duration.ofSeconds(30);
+
     private final ShardContext context;
     private final PendingReads reads;
     private final PassTable table;
@@ -115,9 +120,7 @@ final class SuspendedRuns {
             out.event(new ShardEvent.Moved(entering));
         }
         var loaded = new LoadedRun(entering, active.message(), active.steps(), start);
-        loaded.due = active.run().state().ended()
-                ? now
-                : Objects.requireNonNullElse(active.run().wakeAt(), loaded.due);
+        loaded.due = active.run().state().ended() ? now : dueOf(active);
         runs.enter(loaded, now, out);
     }
 
@@ -154,9 +157,7 @@ final class SuspendedRuns {
         } else if (RunLifecycle.allows(run.state(), Input.TIMER)) {
             if (run.wakeAt() == null || run.wakeAt().isAfter(now)) {
                 Runs.timer(run, out);
-            } else if (context.holds(run.rule())) {
-                reads.defer(run.id());
-            } else {
+            } else if (!waitsForPause(active, run.wakeAt(), now, out)) {
                 endPause(active, Moment.of(now), out);
             }
         } else if (RunLifecycle.allows(run.state(), Input.DEPLOY) && !runs.isBlocked(run.id())) {
@@ -164,12 +165,45 @@ final class SuspendedRuns {
         }
     }
 
+    /**
+     * Whether a timer that is due is put off. Under a paused rule, a sleep or a wait still ends on time, so that the pause changes neither its
+     * outcome nor its place in its subject's order. Branches cannot work meanwhile, so their time limit is extended.
+     */
+    private boolean waitsForPause(ActiveRun active, Instant due, Instant now, Out out) {
+        var run = active.run();
+        var branching = active.steps().stream()
+                .filter(step -> step.outcome() == null && each.hasBranches(run.id(), step.index()))
+                .findFirst();
+        if (context.holds(run.rule())
+                && (context.isPaused() || run.state() == RunState.RETRYING || branching.isPresent())) {
+            reads.defer(run.id());
+            return true;
+        }
+        var extended = branching
+                .map(step -> due.plus(context.pausedSince(run.rule(), step.startedAt())))
+                .orElse(due);
+        if (extended.isAfter(now)) {
+            out.effect(new Effect.Timer(
+                    new Due(Collections.min(List.of(extended, now.plus(LONGEST_TIMER))), run.id(), null)));
+        }
+        return extended.isAfter(now);
+    }
+
+    /** Returns since when a stored run has been ready to continue. */
+    private static Instant dueOf(ActiveRun active) {
+        var last = active.steps().isEmpty() ? null : active.steps().getLast().endedAt();
+        return active.run().wakeAt() instanceof Instant at
+                ? at
+                : Objects.requireNonNullElse(last, active.run().startedAt());
+    }
+
     /** Continues a run that was read because it has passed its gates. Returns false for any other run. */
     private boolean passedGates(ActiveRun active, Instant now, Out out) {
         var run = active.run();
         var pass = table.of(run.id());
         if (pass != null && pass.status() == Status.ADMITTED) {
-            if (runs.waitsForMemory(run)) {
+            if (runs.waitsForRate(run, pass, dueOf(active), now, out)
+                    || (!context.isPaused(run.rule()) && runs.waitsForMemory(run))) {
                 return true;
             }
             resume(

@@ -172,7 +172,8 @@ class JobsTest {
             cancelled = runs(client, "state=sleeping").at("/0/id").asText();
             job = start(client, "operation=wake&state=sleeping&rate=1");
             await(client, job, one -> one.path("done").asInt() >= 2);
-            assertThat(client.post("/jobs?operation=wake&state=sleeping", "{}").status())
+            assertThat(client.post("/jobs?operation=wake&rule=Outage.monthly", "{}")
+                            .status())
                     .isEqualTo(409);
             client.post("/runs/" + cancelled + "/cancel", "{}");
             assertThat(client.post(job + "/stop", "{}").json().path("state").asText())

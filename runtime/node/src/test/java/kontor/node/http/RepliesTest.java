@@ -204,8 +204,8 @@ class RepliesTest {
         post("/rules/{rule=Stalls.yearly}/pause", "");
         post("/rules/{rule=Stalls.yearly}/resume?rate=5", "");
         get("/rules/pauses");
-        get("/purge/{noun=Account}?all=true");
-        post("/purge/{noun=Usage}?all=true", "");
+        get("/purge/{name=Account}?all=true");
+        post("/purge/{name=Usage}?all=true", "");
         get("/retention/{name=Usage}?keep=90d");
         post("/retention/{name=Usage}?keep=90d&confirm=true", "");
         get("/retention");

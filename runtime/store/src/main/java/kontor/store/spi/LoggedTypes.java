@@ -15,10 +15,10 @@ import org.jetbrains.annotations.ApiStatus;
 
 /** Since when the log has had all messages of each type that is stored only while some code listens. */
 @ApiStatus.Internal
-public record LoggedTypes(Map<String, Instant> since) {
+public record LoggedTypes(Map<String, Instant> since, boolean recorded) {
     static JournalDocument<LoggedTypes> of(PlainJournal journal) {
         return new JournalDocument<>(
-                journal, JournalName.LOGGED_TYPES.text(), LoggedTypes.class, new LoggedTypes(Map.of()));
+                journal, JournalName.LOGGED_TYPES.text(), LoggedTypes.class, new LoggedTypes(Map.of(), false));
     }
 
     /** Records the types that a release stores. Blocks. */
@@ -30,10 +30,12 @@ public record LoggedTypes(Map<String, Instant> since) {
                         && Triggers.isOnDemand(model, verb)
                         && Triggers.isStored(model, verb)) {
                     since.put(
-                            type, before.under(model.lineage().spellings(type)).orElse(now));
+                            type,
+                            before.under(model.lineage().spellings(type))
+                                    .orElse(before.recorded() ? now : Instant.EPOCH));
                 }
             }
-            return new LoggedTypes(since);
+            return new LoggedTypes(since, true);
         });
     }
 

@@ -49,7 +49,8 @@ final class VirtualRuns {
         var thread = new RunThread(ticket.run().id(), token, rule.options().timeout(), context.outside.of(ticket));
         threads.put(thread.run, thread);
         var host = new VirtualHost(
-                () -> context.pauses.holds(context.model, ticket.run().rule()),
+                () -> context.pauses.holds(
+                        context.model.firstNameOf(ticket.run().rule())),
                 context.model,
                 context.releases,
                 shard.incarnation(),

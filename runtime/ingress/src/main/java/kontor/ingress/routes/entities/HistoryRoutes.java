@@ -141,7 +141,8 @@ public final class HistoryRoutes {
     }
 
     static KontorException unknown(NounModel noun, String id) {
-        return new KontorException(Code.NOT_FOUND, "there has never been any " + noun.name() + " '" + id + "'");
+        return new KontorException(
+                Code.NOT_FOUND, "there has never been any " + noun.name() + " '" + id + "', or it has been purged");
     }
 
     private static boolean acceptsNdjson(Call call) {
@@ -174,7 +175,7 @@ public final class HistoryRoutes {
             new EntityVersions(asStored).forEachEvent(noun, id, 0, fold::link);
         }
         var stored = context.entity(noun, id);
-        if (fold.events == 0 && stored.version() == 0) {
+        if ((fold.events == 0 && stored.version() == 0) || Tombstone.is(stored)) {
             throw unknown(noun, id);
         }
         // Catches up with events written since the fold began, up to the version of the stored row.

@@ -26,6 +26,7 @@ import kontor.ingress.routes.EntityVersions;
 import kontor.ingress.routes.FileRights;
 import kontor.kernel.access.Permission;
 import kontor.kernel.entity.EntityState;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.HttpWrite;
 import kontor.kernel.message.Message;
@@ -37,6 +38,7 @@ import kontor.kernel.personal.Erasure;
 import kontor.kernel.personal.PendingErasure;
 import kontor.kernel.policy.GrantedWrites;
 import kontor.kernel.port.Gateway.Admitted;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -270,6 +272,12 @@ public final class WriteRoutes {
         /** Returns the entity as this write left it, even if it has changed since. */
         private EntityState written(long version) {
             var now = context.entity(noun, id);
+            if (now.version() == 0 || Tombstone.is(now)) {
+                throw new KontorException(
+                        Code.ENTITY_PURGED,
+                        "this request has been carried out, but " + noun.name() + " '" + id
+                                + "' was purged since; use a new Idempotency-Key to write it again");
+            }
             return now.version() == version && now.exists()
                     ? now
                     : new EntityVersions(context.store()).at(noun, id, version).orElse(now);

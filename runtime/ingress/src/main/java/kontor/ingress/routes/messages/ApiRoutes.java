@@ -240,10 +240,14 @@ public final class ApiRoutes {
                         "the rule " + run.rule() + " failed; GET /runs/" + run.id() + " shows why");
             }
         }
+        var pauses = context.gateway().nodePause().rules();
+        boolean isPaused = admitted.runs().stream()
+                .anyMatch(run -> pauses.holds(context.model().firstNameOf(run.rule())));
         return problem(
                 Code.ANSWER_TOO_LATE.id(),
-                "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds()
-                        + " seconds; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source="
-                        + SOURCE);
+                (isPaused
+                                ? "the rule is paused"
+                                : "the rule did not answer within " + Prefer.MAX_WAIT.toSeconds() + " seconds")
+                        + "; its run continues, see /events/" + UrlPaths.encode(admitted.id()) + "?source=" + SOURCE);
     }
 }

@@ -58,14 +58,15 @@ record JobBook(JobStore store) {
         if (jobs.stream().anyMatch(one -> one.id().equals(job.id()))) {
             return jobs;
         }
-        // Two equal jobs would race for each run, and could both wake it.
+        // Two such jobs would race for each run, and could both wake it.
         for (var other : jobs) {
             if (other.active()
-                    && other.request().selection().equals(job.request().selection())
+                    && other.request().selection().overlaps(job.request().selection())
                     && Objects.equals(other.request().purge(), job.request().purge())) {
                 throw new KontorException(
                         Code.WRONG_RUN_STATE,
-                        "the job " + other.id() + " is working on the same selection; wait for it, or stop it");
+                        "the job " + other.id()
+                                + " may be working on the same runs or entities; wait for it, or stop it");
             }
         }
         if (jobs.stream().filter(RunJob::active).count() >= MOST_ACTIVE) {

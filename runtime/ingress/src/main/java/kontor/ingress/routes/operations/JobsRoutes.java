@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
+import kontor.ingress.http.QueryString;
 import kontor.ingress.http.Reply;
 import kontor.ingress.http.RequiredAccess;
 import kontor.ingress.http.Route;
@@ -139,13 +140,8 @@ public final class JobsRoutes {
     private RunJob.Request request(Call call) {
         var query = call.query();
         // An unset variable of a script must not widen the selection.
-        for (var parameter : SelectionParameters.and("rate")) {
-            var name = parameter.substring(parameter.indexOf(':') + 1);
-            if (query.text(name) == null && query.flag(name)) {
-                throw new KontorException(
-                        Code.INVALID_PARAMETER,
-                        "the parameter '" + name + "' is empty; give it a value, or leave it out");
-            }
+        for (var parameter : SelectionParameters.and()) {
+            refuseEmpty(query, parameter.substring(parameter.indexOf(':') + 1));
         }
         var selection = SelectionParameters.read(query, context.model());
         require(call, Permission.Operation.OPERATE, selection);
@@ -167,7 +163,15 @@ public final class JobsRoutes {
         return new RunJob.Request(operation, withKnownRule(selection), rate(call), call.by(), null);
     }
 
+    static void refuseEmpty(QueryString query, String name) {
+        if (query.text(name) == null && query.flag(name)) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER, "the parameter '" + name + "' is empty; give it a value, or leave it out");
+        }
+    }
+
     static int rate(Call call) {
+        refuseEmpty(call.query(), "rate");
         return call.query().number("rate", 1) instanceof Long rate
                 ? Math.clamp(rate, 1, Integer.MAX_VALUE)
                 : USUAL_RATE;
@@ -213,7 +217,7 @@ public final class JobsRoutes {
         if (!new String(call.body(context.maxBodyBytes()), StandardCharsets.UTF_8).matches("[\\s{}]*")) {
             throw new KontorException(
                     Code.INVALID_PARAMETER,
-                    "this request takes no body; give its parameters in the query. The dry run of a job is GET /jobs/preview or GET /purge/{noun}");
+                    "this request takes no body; give its parameters in the query. The dry run of a job is GET /jobs/preview or GET /purge/{name}");
         }
     }
 

@@ -18,6 +18,7 @@ import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Condition.Operator;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /purge}: deletes entities with their histories, as a job. */
@@ -33,14 +34,14 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
                 JobsRoutes.View.class);
         return List.of(
                 Route.get(
-                        "/purge/{noun}",
+                        "/purge/{name}",
                         "The entities that a purge would delete, and the runs about them",
                         DeletionPreview.class,
                         call -> Reply.json(200, preview(call, rows(call))),
                         "where",
                         "purge:all",
                         "cursor"),
-                Route.of("POST", "/purge/{noun}", start, this::start));
+                Route.of("POST", "/purge/{name}", start, this::start));
     }
 
     DeletionPreview preview(Call call, MatchingRows rows) {
@@ -52,7 +53,7 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
     }
 
     private MatchingRows rows(Call call) {
-        var noun = BuiltInRows.requirePurgeable(context.noun(call.variable("noun")));
+        var noun = BuiltInRows.requirePurgeable(context.noun(call.variable("name")));
         var where = call.query().json("where") instanceof JsonNode given ? Filters.parse(given, noun) : Filter.EVERY;
         if (isEmpty(where) != call.query().isTrue("all")) {
             throw new KontorException(
@@ -70,7 +71,7 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
         return switch (where) {
             case Filter.All(var parts) -> parts.stream().allMatch(PurgeRoutes::isEmpty);
             case Filter.Any(var parts) -> parts.stream().anyMatch(PurgeRoutes::isEmpty);
-            case Filter.Not(var part) -> part.fields().findAny().isEmpty();
+            case Filter.Not(var part) -> excludesAll(part);
             case Filter.Compare(var _, var operator, var value) ->
                 switch (operator) {
                     case NIN -> value.isEmpty();
@@ -78,6 +79,15 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
                         value.isTextual() && value.asText().isBlank();
                     default -> false;
                 };
+        };
+    }
+
+    private static boolean excludesAll(Filter where) {
+        return switch (where) {
+            case Filter.All(var parts) -> parts.stream().anyMatch(PurgeRoutes::excludesAll);
+            case Filter.Any(var parts) -> parts.stream().allMatch(PurgeRoutes::excludesAll);
+            case Filter.Not(var part) -> isEmpty(part);
+            case Filter.Compare(var _, var operator, var value) -> operator == Operator.IN && value.isEmpty();
         };
     }
 

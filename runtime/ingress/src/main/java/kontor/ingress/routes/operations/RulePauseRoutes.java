@@ -79,7 +79,7 @@ public record RulePauseRoutes(ApiContext context) {
         var model = context.model();
         var stored = context.gateway().nodePause();
         // A removed rule may still have runs that continue in their own release.
-        if (stored.rules().of(model, name) == null
+        if (stored.rules().of(model.firstNameOf(name)) == null
                 && model.rule(name) == null
                 && !Futures.await(context.store().openRuns()).containsKey(name)) {
             requireRule(model, name);
@@ -94,6 +94,7 @@ public record RulePauseRoutes(ApiContext context) {
             context.gateway().requireUpgraded();
         } else {
             JobsRoutes.requireNoBody(context, call);
+            JobsRoutes.refuseEmpty(call.query(), "rate");
         }
         Integer rate = !paused && call.query().number("rate", 1) instanceof Long given
                 ? Math.clamp(given, 1, HIGHEST_RATE)
@@ -106,7 +107,7 @@ public record RulePauseRoutes(ApiContext context) {
 
     private View view(RulePauses pauses, String name) {
         var rule = context.model().rule(name) instanceof RuleModel known ? known.name() : name;
-        var pause = pauses.of(context.model(), name);
+        var pause = pauses.of(context.model().firstNameOf(name));
         return pause == null
                 ? new View(rule, false, null, List.of())
                 : new View(

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import kontor.kernel.Names;
 import kontor.kernel.backend.CleanUp;
 import kontor.kernel.purge.Expiry;
 import kontor.kernel.purge.RetentionPeriods;
@@ -54,7 +55,7 @@ final class MeteringYearsTest {
                     var from = now().atZone(ZoneOffset.UTC).minusMonths(1).toInstant();
                     for (var account : List.of("a0", "a1", "a2")) {
                         var units = db.sum($.Usage.units, where($.Usage.account.is(account), $.Usage.timestamp.atLeast(from)));
-                        send($.Invoice.create, new Invoice.Create(account, new BigDecimal("" + units), null, from.toString()));
+                        send($.Invoice.create, new Invoice.Create(account, new BigDecimal("" + units), null, from.toString().substring(0, 7)));
                     }
                 });
             }
@@ -66,14 +67,19 @@ final class MeteringYearsTest {
     private record Years(List<Long> bytes, List<String> invoices, long rows) {}
 
     private Years live(@Nullable Duration keep) throws IOException {
-        var model = new Candidate(Businesses.load(List.of(METER.jar(folder))))
-                .code()
-                .model();
+        var all = Businesses.load(List.of(METER.jar(folder)));
+        var own = all.classes().stream()
+                .filter(type -> !type.getName().startsWith("kontor.examples."))
+                .toList();
+        var model = new Candidate(new Businesses(own, all.loader())).code().model();
         var data = folder.resolve(String.valueOf(keep));
         var start = Instant.parse("2027-01-01T01:00:00Z");
         try (var store = EmbeddedStore.open(data, model.nouns(), Office.SHAPE.shards(), Settings.standard())) {
             var node = new VirtualNode(
                     Office.SHAPE, model, store, Witness.Call::request, Chance.NONE, Witness.NONE, start);
+            node.awaitIdle();
+            // They would ask Stripe.
+            List.of("disputes", "checkouts").forEach(rule -> node.pause(Names.RECONCILIATION_RULES + rule, true));
             var periods = RetentionPeriods.NONE.with("Usage", new RetentionPeriods.Setting(keep, null, start));
             var expiry = new Expiry(new VirtualPurges(node, model, store, periods));
             var bytes = new ArrayList<Long>();
@@ -83,6 +89,7 @@ final class MeteringYearsTest {
                 new CleanUp(store, () -> model, Thread::startVirtualThread)
                         .run(node.now().minus(Retention.DEFAULT));
                 bytes.add(size(data));
+                assertThat(await(store.count("Invoice", Filter.EVERY))).isEqualTo(3L * month);
             }
             assertThat(await(store.problems(null))).isEmpty();
             var invoices = await(store.rows("Invoice", Filter.EVERY, List.of(), 1_000, null)).items().stream()
