@@ -101,7 +101,7 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldAndNothingIsStrandedWhateverHappens() {
-        Seeds.first(SEEDS).forEach(seed -> new Life(seed).play(false));
+        Seeds.first(SEEDS, 1600063349).forEach(seed -> new Life(seed).play(false));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static kontor.sdk.Do.first;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.undo;
 import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -102,6 +103,16 @@ class IncidentSimulationTest {
             });
             note("gathered", one);
         });
+
+        final Rule regretted = on($.Tally.regretted, _ -> reserve());
+        final Rule refused = on($.Tally.refused, _ -> reserve()).concurrency(1).shared("partner");
+
+        private static void reserve() {
+            db.upsert($.Tally, "stock", $.Tally.hits.plus(1L));
+            var stock = db.get($.Tally, "stock");
+            undo(() -> db.update($.Tally, stock.id(), $.Tally.hits.plus(-1L)));
+            sleep(days(9));
+        }
 
         private static void note(String rule, Tally.Hit hit) {
             db.upsert($.Tally, rule + hit.tally(), $.Tally.hits.plus(1L));
@@ -266,6 +277,30 @@ class IncidentSimulationTest {
         life.send("housed", "a");
         life.node.awaitIdle();
         life.assertDoneInOrder("housed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"regretted", "refused"})
+    void aRunThatIsCancelledWithUndoIsCompensatedWhereverThePauseHasStoppedIt(String verb) {
+        boolean isAsleep = false;
+        for (int steps = 0; !isAsleep; steps++) {
+            var life = new Life(Chance.NONE);
+            life.node.awaitIdle();
+            life.send(verb, "a");
+            life.node.work(steps);
+            isAsleep = life.node.isIdle();
+            life.node.setPaused("Desk." + verb, true, null);
+            life.node.awaitIdle();
+            life.node.operate(life.store.everyRun().getFirst().id(), Operation.UNDO);
+            life.node.awaitIdle();
+            life.node.setPaused("Desk." + verb, false, null);
+            life.node.advance(Duration.ofMinutes(5));
+
+            assertThat(Json.of(life.row("stock").state()).path("hits").asInt())
+                    .as("after %d steps", steps)
+                    .isZero();
+            assertThat(life.store.everyRun().getFirst().state()).isEqualTo(RunState.CANCELLED);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.WaitKey;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.where.WaitAddress;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the reports of the runs that execute, and the answers for which they wait. */
@@ -200,6 +201,9 @@ final class Attempts {
             return;
         }
         saveProgress(loaded, progress, now, out);
+        if (end instanceof End.Unreachable || (end instanceof End.Threw threw && Code.TIMED_OUT.is(threw.code()))) {
+            loaded.interrupted();
+        }
         // The cancellation was acknowledged, so it holds even if the body has finished. After an outage, it is unknown
         // whether the step has.
         if (loaded.run.isCancelling() && !(end instanceof End.Unreachable && completion.windsDown(loaded.run))) {

@@ -13,6 +13,7 @@ import kontor.kernel.run.RunState;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.Ticket;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** A run in memory: executing, or waiting for its turn. */
@@ -28,6 +29,9 @@ final class LoadedRun {
     Instant due;
 
     private final TreeSet<Integer> open = new TreeSet<>();
+    /** Whether the step after the last recorded one may have been a write that has taken effect. */
+    private boolean isInDoubt;
+
     private int last = -1;
     private StepKind lastKind = StepKind.UNKNOWN;
     private @Nullable StepRecord task;
@@ -53,6 +57,7 @@ final class LoadedRun {
         this.start = start == Start.INTERRUPTED && run.awaitsResumption() ? Start.RETRY : start;
         this.due = run.startedAt();
         steps.forEach(this::note);
+        this.isInDoubt = this.start == Start.INTERRUPTED;
     }
 
     /** Estimates its heap. Parsed JSON takes about six times its text, and the rule has a copy as records. */
@@ -75,6 +80,8 @@ final class LoadedRun {
         if (step.index() >= last) {
             last = step.index();
             lastKind = StepKind.of(step);
+            // Only sends can precede an unrecorded write.
+            isInDoubt &= lastKind == StepKind.SEND;
             task = AwaitedTask.after(task, step);
         }
         if (step.outcome() == null) {
@@ -120,9 +127,14 @@ final class LoadedRun {
         return handled.contains(message);
     }
 
-    /** Whether a run that is cancelled without executing may have made a write that it has not recorded. */
+    /** Notes that its attempt has ended without the answer to a step. */
+    void interrupted() {
+        isInDoubt = true;
+    }
+
+    /** Whether a cancelled run may have made a write that it has not recorded. */
     boolean isCutOff() {
-        return token == 0 && start == Start.INTERRUPTED && !isOpen(last);
+        return isInDoubt && !isOpen(last);
     }
 
     /** Whether a run that does not execute has a step that may have had its effect, and whose {@code undo} it has not reached. */
@@ -132,11 +144,19 @@ final class LoadedRun {
                 && !run.state().ended()
                 && !run.awaitsParent()
                 && (start == Start.INTERRUPTED
+                        || isPausedHalfway()
                         || switch (lastKind) {
                             case ASK -> true;
                             case ALL, FIRST, BRANCH, EACH -> open.isEmpty();
                             default -> false;
                         });
+    }
+
+    // A pause may have come between an effect and the reads that lead to its undo.
+    private boolean isPausedHalfway() {
+        return last >= 0
+                && run.error() != null
+                && Code.RULE_PAUSED.is(run.error().code());
     }
 
     /** The step that created the task for whose answer the run waits; null if there is none. */

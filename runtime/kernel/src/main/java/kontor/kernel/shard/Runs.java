@@ -291,7 +291,6 @@ final class Runs {
         }
         place.isPastGates = true;
         place.isNew = false;
-
         loadedRuns.put(place.run, loaded);
         if (hasTurn) {
             start(loaded, out);
@@ -391,6 +390,7 @@ final class Runs {
         passes.tellParent(loaded, now, out);
         if (passes.givesWayWhilePaused(loaded, now, out)) {
             forget(place.run, out);
+            loaded.run = loaded.start == Start.INTERRUPTED ? loaded.run : loaded.run.withError(PAUSED);
             suspendAs(loaded, Input.WAIT, null, out);
         } else {
             store(loaded, place, out);
