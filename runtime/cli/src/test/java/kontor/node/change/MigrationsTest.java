@@ -154,8 +154,9 @@ class MigrationsTest {
             var swap = new FutureTask<>(() -> stage.deploy(second));
             var runs = new ArrayList<String>();
             for (int i = 0; !swap.isDone(); i++) {
-                if (!bank.call("POST", "/db/Loan", "{'id':'l%d','percent':2}".formatted(i))
-                        .has("code")) {
+                // A write that is answered with 202 has no row yet.
+                if (bank.call("POST", "/db/Loan", "{'id':'l%d','percent':2}".formatted(i))
+                        .has("version")) {
                     runs.add(bank.send("Loan.raised", "{'id':'l%d','other':'a'}".formatted(i)));
                 }
                 if (i == 5) {
