@@ -5,6 +5,7 @@ import static kontor.node.change.Operator.await;
 import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters;
@@ -120,6 +122,36 @@ final class FileLifeTest {
             new FileSweep(FilesSection.read(config, () -> "").orElseThrow(), store, store.fileKeys(), _ -> {})
                     .deleteUnused(time, _ -> {});
         }
+    }
+
+    @Test
+    void theFileOfAPurgedEntityStaysWhileARunOrADelayedMessageNamesItHoweverManyOthersHave() throws Exception {
+        var site = site("node", "");
+        var ids = new TreeMap<String, String>();
+        try (var stage = site.start()) {
+            var desk = stage.operator();
+            for (var verb : List.of("show", "print", "later")) {
+                for (int others : List.of(0, 65)) {
+                    var name = verb + others;
+                    var file = visitor(stage).upload(name);
+                    ids.put(name, file);
+                    desk.write("POST", "/db/Album/" + name, "{'cover':'%s'}".formatted(file));
+                    var order = "{'id':'order-%s','file':'%s'}".formatted(name, file);
+                    IntStream.range(0, others).forEach(_ -> desk.send("Album.show", order));
+                    desk.send("Album." + verb, order);
+                }
+            }
+            await(() -> desk.get("/runs?state=running").path("items"), JsonNode::isEmpty);
+            assertThat(kontor("purge", "Album", "--all", "--yes", "--url", desk.url())
+                            .out())
+                    .contains("6 of 6");
+        }
+
+        sweep(site, true);
+
+        assertThat(ids.keySet())
+                .filteredOn(name -> names(site.home.resolve("data/files")).contains(ids.get(name)))
+                .containsExactly("later0", "later65", "print0", "print65");
     }
 
     @Test

@@ -23,12 +23,14 @@ import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.model.VerbModel;
 import kontor.kernel.port.PrunePlan;
+import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
 import kontor.kernel.run.OpenRun;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachPage;
+import org.jetbrains.annotations.ApiStatus;
 
 /** The old messages that runs still need, because they are open or can be retried; see docs/internals/retention.md. Calls block. */
 public final class RetentionHolds {
@@ -62,18 +64,27 @@ public final class RetentionHolds {
 
     static RetentionHolds find(Store store, Model model, Cutoffs cutoffs, List<Hold> previous) {
         var holds = new RetentionHolds(store, model, cutoffs);
-        // The list of a state misses a run that enters it meanwhile. So known runs are read by id, and open ones twice.
+        // Known runs are read by id, because they may be changing their state.
         previous.forEach(hold -> holds.read(hold.run().id()).ifPresent(holds::add));
-        Stream.of(OpenRun.STATES, RETRIABLE, OpenRun.STATES)
-                .flatMap(List::stream)
-                .flatMap(state -> runs(store, state))
-                .forEach(holds::add);
+        unfinished(store.forPeople()).forEach(holds::add);
         return holds;
+    }
+
+    /** Streams the runs that are open or can be retried. The list of a state misses a run that enters it meanwhile, so open runs come twice. */
+    @ApiStatus.Internal
+    public static Stream<RunRecord> unfinished(Queries store) {
+        return Stream.of(OpenRun.STATES, RETRIABLE, OpenRun.STATES)
+                .flatMap(List::stream)
+                .flatMap(state -> inState(store, state));
     }
 
     /** Streams all runs in a state. */
     public static Stream<RunRecord> runs(Store store, RunState state) {
-        return Store.Page.all(cursor -> await(store.forPeople().runs(state, null, PAGE, cursor)));
+        return inState(store.forPeople(), state);
+    }
+
+    private static Stream<RunRecord> inState(Queries store, RunState state) {
+        return Store.Page.all(cursor -> await(store.runs(state, null, PAGE, cursor)));
     }
 
     private void add(RunRecord run) {

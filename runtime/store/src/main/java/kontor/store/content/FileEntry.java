@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kontor.sdk.StoredFile;
 import org.jspecify.annotations.Nullable;
 
@@ -86,10 +87,6 @@ record FileEntry(
         var all = new ArrayList<>(holders);
         references.holders().forEach(holder -> holder.addTo(all));
         var isKept = state == State.KEPT || references.isInHistory() || all.size() > MAX_HOLDERS;
-        var entities = all.stream().filter(Holder::namesEntity).toList();
-        boolean areKnown =
-                entities.size() <= MAX_HOLDERS && (state == State.KEPT ? !holders.isEmpty() : references.isInHistory());
-        var ofKept = areKnown ? entities : List.<Holder>of();
         var next = new FileEntry(
                 isKept ? State.KEPT : state,
                 content,
@@ -98,8 +95,25 @@ record FileEntry(
                 used,
                 union(nouns, references.nouns()),
                 union(verbs, references.verbs()),
-                isKept ? ofKept : all);
+                isKept ? ofKept(all, references) : all);
         return next.equals(this) ? this : next.usedAt(now);
+    }
+
+    /** Returns the holders that the sweep needs after a purge; none if they are unknown or too many. */
+    private List<Holder> ofKept(List<Holder> all, References.OfFile references) {
+        if ((state == State.KEPT && holders.isEmpty()) || all.stream().noneMatch(Holder::isHistory)) {
+            return List.of();
+        }
+        if (all.size() <= MAX_HOLDERS && !all.contains(Holder.UNLISTED)) {
+            return all;
+        }
+        // A delayed message cannot be searched for. One in an outbox arrives within the grace period.
+        var listed = all.stream()
+                .filter(holder -> holder.namesEntity()
+                        || (holder.kind() == Holder.Kind.UNDERWAY
+                                && (references.isDelayed() || holders.contains(holder))));
+        var few = Stream.concat(Stream.of(Holder.UNLISTED), listed).distinct().toList();
+        return few.size() <= MAX_HOLDERS + 1 ? few : List.of();
     }
 
     private static Set<String> union(Set<String> some, Set<String> others) {

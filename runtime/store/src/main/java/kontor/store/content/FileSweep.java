@@ -143,7 +143,8 @@ public final class FileSweep {
      */
     public int deleteUnused(Instant now, Consumer<String> deleting) {
         var deleted = new AtomicInteger();
-        SweepQueue.Inspection inspection = id -> inspect(id, now, deleting, deleted);
+        var search = new HolderSearch(store);
+        SweepQueue.Inspection inspection = id -> inspect(id, now, search, deleting, deleted);
         long erasures = Futures.await(journal.highest(JournalName.PERSONAL.text()));
         var stored = seen.newerThan(0).orElse(null);
         var before = stored == null ? new Seen(now, settings.grace(), erasures, erasures) : stored.value();
@@ -165,7 +166,8 @@ public final class FileSweep {
     }
 
     /** Returns how long the file may wait for the next look; empty if it needs none. */
-    private Optional<Duration> inspect(String id, Instant now, Consumer<String> deleting, AtomicInteger deleted) {
+    private Optional<Duration> inspect(
+            String id, Instant now, HolderSearch search, Consumer<String> deleting, AtomicInteger deleted) {
         var version = entries.read(id);
         var entry = version.entry();
         if (isSettled(entry.state())) {
@@ -175,7 +177,7 @@ public final class FileSweep {
         if (unused.compareTo(settings.grace()) <= 0) {
             return Optional.of(settings.grace().minus(unused));
         }
-        if (entry.holders().stream().anyMatch(holder -> holder.isIn(store, id))) {
+        if (search.findsAny(entry.holders(), id)) {
             return Optional.of(unused.dividedBy(PATIENCE));
         }
         if (entry.content() != null) {

@@ -22,6 +22,9 @@ record Holder(Kind kind, String scope, String id) {
     /** Begins the scope of a history. Earlier versions refuse another kind, and never give up a holder that is under way. */
     private static final String HISTORY = "history of ";
 
+    /** Stands for more runs and messages than an entry lists. */
+    static final Holder UNLISTED = new Holder(Kind.UNDERWAY, "unlisted runs and messages", "");
+
     enum Kind {
         /** A message that is delayed, or in an outbox. It becomes {@link #MESSAGE} when it is accepted. */
         UNDERWAY,
@@ -36,7 +39,11 @@ record Holder(Kind kind, String scope, String id) {
     }
 
     boolean namesEntity() {
-        return kind == Kind.COPY || (kind == Kind.UNDERWAY && scope.startsWith(HISTORY));
+        return kind == Kind.COPY || isHistory();
+    }
+
+    boolean isHistory() {
+        return kind == Kind.UNDERWAY && scope.startsWith(HISTORY);
     }
 
     void addTo(List<Holder> holders) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import kontor.kernel.Names;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.file.FileIds;
@@ -33,6 +34,7 @@ final class References {
         private final Set<String> nouns = new HashSet<>();
         private final Set<String> verbs = new HashSet<>();
         private boolean isInHistory;
+        private boolean isDelayed;
 
         List<Holder> holders() {
             return holders;
@@ -44,6 +46,10 @@ final class References {
 
         Set<String> verbs() {
             return verbs;
+        }
+
+        boolean isDelayed() {
+            return isDelayed;
         }
 
         boolean isInHistory() {
@@ -65,12 +71,24 @@ final class References {
         return references.files;
     }
 
+    /** Returns the files that a run's steps mention. */
+    static Stream<String> in(List<StepRecord> steps) {
+        return steps.stream()
+                .flatMap(step -> step.outcome() instanceof Outcome.Done(var value)
+                        ? Stream.of(step.request(), value)
+                        : Stream.of(step.request()))
+                .flatMap(value -> FileIds.mentioned(value).stream());
+    }
+
     // No default: each new kind of event needs a decision here.
     private void event(ShardEvent event) {
         switch (event) {
             case ShardEvent.EntityWritten written -> entity(written.stored());
             case ShardEvent.Accepted accepted -> message(accepted.message(), Kind.MESSAGE);
-            case ShardEvent.Delayed delayed -> message(delayed.message(), Kind.UNDERWAY);
+            case ShardEvent.Delayed delayed -> {
+                message(delayed.message(), Kind.UNDERWAY);
+                FileIds.forEachMentioned(delayed.message().data(), id -> of(id).isDelayed = true);
+            }
             case ShardEvent.Posted posted -> {
                 // Any other envelope repeats the result of a run.
                 if (posted.envelope() instanceof Envelope.Sent sent) {
