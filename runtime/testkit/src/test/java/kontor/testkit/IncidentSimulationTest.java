@@ -180,7 +180,10 @@ class IncidentSimulationTest {
         }
 
         void purge(String id) {
-            new RowPurge(host(days(1)), new MatchingRows(store, TALLY, Filter.EVERY), new UnfinishedRuns(store))
+            new RowPurge(
+                            host(days(1)),
+                            new MatchingRows(store, TALLY, Filter.EVERY),
+                            new UnfinishedRuns(store, () -> Instant.EPOCH))
                     .onRequest(id, Instant.MAX, null, () -> {});
         }
     }

@@ -8,10 +8,17 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import kontor.kernel.port.Meters;
+import kontor.kernel.purge.RetentionPeriods;
+import kontor.node.OpenStore;
+import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +134,7 @@ class IncidentTest {
                                 .toList());
             }
             offboard(bank);
+            expire(first);
         }
     }
 
@@ -141,6 +149,7 @@ class IncidentTest {
     void andFromCassandra() throws Exception {
         try (var stage = new Stage(folder, BANK, StoreSettings.cassandra(folder, "incident") + SMALL)) {
             offboard(stage.operator());
+            expire(stage);
         }
     }
 
@@ -198,6 +207,27 @@ class IncidentTest {
                 .isTrue();
         assertThat(bank.count("Loan", "{}")).isEqualTo(2);
         purgeInvoices(bank);
+    }
+
+    // The shortest period of a request is an hour, so these are written into the store.
+    private static void expire(Stage stage) {
+        var bank = stage.operator();
+        bank.awaitState(bank.send("Loan.late", "{'id':'other','number':0}"), "sleeping");
+        Operator.await(() -> bank.get("/runs?state=running").path("items"), JsonNode::isEmpty);
+        var brief = new RetentionPeriods.Setting(Duration.ofMillis(1), null, Instant.now());
+        try (var store = OpenStore.withoutNouns(stage.node().config(), Meters.NONE)) {
+            new JournalDocument<>(
+                            store.plain(), JournalName.RETENTION.text(), RetentionPeriods.class, RetentionPeriods.NONE)
+                    .update(periods -> periods.with("Loan", brief).with("Bank.bill", brief));
+        }
+
+        succeeds(bank, "retention Book 90d --yes");
+
+        Operator.await(() -> bank.count("Loan", "{}"), count -> count == 1);
+        assertThat(bank.get("/db/Loan/other").at("/state/tenant").asText()).isEqualTo("cars");
+        assertThat(bank.get("/runs?rule=Bank.bill").path("items")).isEmpty();
+        assertThat(bank.get("/runs?rule=Bank.dun").path("items")).hasSize(3);
+        bank.write("POST", "/db/Loan/d", "{'tenant':'new','code':'a'}");
     }
 
     private static void purgeInvoices(Operator bank) {

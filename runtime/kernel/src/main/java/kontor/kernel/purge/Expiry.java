@@ -39,7 +39,7 @@ public final class Expiry {
         var now = host.now();
         var keep = periods.of(name);
         var rows = MatchingRows.olderThan(host.store(), noun, keep == null ? Instant.EPOCH : now.minus(keep));
-        var purge = new RowPurge(host, rows, new UnfinishedRuns(host.store()));
+        var purge = new RowPurge(host, rows, new UnfinishedRuns(host.store(), host::now));
         long gone = keep == null ? 0 : expire(purge, keep, rows::live);
         var last = scans.get(name);
         if (last == null

@@ -138,16 +138,36 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
         boolean leavesNothing = Tombstone.is(entity)
                 || !(UniqueValues.any(noun) || Meaning.any(noun) || entity.version() >= HistoryCheckpoint.INTERVAL);
         return leavesNothing
-                && Objects.requireNonNull(entity.updatedAt()).plus(SETTLED).isBefore(host.now())
-                && !hasMessages(id, entity);
+                && age(entity).compareTo(SETTLED) > 0
+                && !hasMessages(id, entity)
+                && !mayHaveMessagesOfRemovedTriggers(id, entity);
+    }
+
+    private Duration age(EntityState entity) {
+        return Duration.between(Objects.requireNonNull(entity.updatedAt()), host.now());
+    }
+
+    // After a rollback, such a message would make that of a new entity look like a duplicate.
+    private boolean mayHaveMessagesOfRemovedTriggers(String id, EntityState entity) {
+        if (!host.store().indexesSubjects()) {
+            return age(entity).compareTo(host.usualPeriod()) <= 0
+                    || !runs.about(id).isEmpty();
+        }
+        return changeMessages(id)
+                .anyMatch(message -> message.type().startsWith(rows.noun().name() + "."));
+    }
+
+    private Stream<Message> changeMessages(String id) {
+        return Page.all(cursor -> await(host.store().messagesAbout(id, null, null, Parallel.PAGE, cursor)))
+                .map(logged -> logged.message())
+                .filter(message -> message.source().equals(Message.DB));
     }
 
     private boolean hasMessages(String id, EntityState entity) {
         var store = host.store();
         // Beyond a few versions the index is cheaper. It may also find the messages of another noun with this id.
         if (store.indexesSubjects() && entity.version() > HistoryCheckpoint.INTERVAL) {
-            return Page.all(cursor -> await(store.messagesAbout(id, null, null, Parallel.PAGE, cursor)))
-                    .anyMatch(logged -> logged.message().source().equals(Message.DB));
+            return changeMessages(id).findAny().isPresent();
         }
         return LongStream.iterate(entity.version(), version -> version > 0, version -> version - 1)
                 .boxed()

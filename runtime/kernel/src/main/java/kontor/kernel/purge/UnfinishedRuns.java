@@ -2,11 +2,16 @@ package kontor.kernel.purge;
 
 import static kontor.kernel.port.Futures.await;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.kernel.backend.RetentionHolds;
@@ -19,19 +24,24 @@ import kontor.kernel.run.RunState;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the runs that are open or have failed. Without an index of subjects, it lists them all once. All calls block. */
+/** Finds the runs that are open or have failed. Without an index of subjects, it lists them all, at most once a minute. All calls block. */
 @ApiStatus.Internal
 public final class UnfinishedRuns {
     private static final int PAGE = 100;
     private static final List<RunState> STATES =
             Stream.concat(OpenRun.STATES.stream(), Stream.of(RunState.FAILED)).toList();
 
+    private static final Duration FRESH = Duration.ofMinutes(1);
+
     private final Store store;
-    private @Nullable Map<String, List<String>> bySubject;
+    private final InstantSource clock;
+    private @Nullable Map<String, Set<String>> bySubject;
+    private Instant listedAt = Instant.EPOCH;
     private @Nullable Instant oldest;
 
-    public UnfinishedRuns(Store store) {
+    public UnfinishedRuns(Store store, InstantSource clock) {
         this.store = store;
+        this.clock = clock;
     }
 
     /** Returns those whose subject or row is an id. */
@@ -41,24 +51,30 @@ public final class UnfinishedRuns {
 
     private Stream<RunRecord> candidates(String id) {
         if (!store.indexesSubjects()) {
-            return listed().getOrDefault(id, List.of()).stream()
+            return listed().getOrDefault(id, Set.of()).stream()
                     .flatMap(run -> await(store.parked(run, -1)).stream())
                     .map(found -> found.run());
         }
         var first = await(store.runsAbout(id, null, null, PAGE, null));
         return first.cursor() == null
                 ? first.items().stream()
-                : STATES.stream()
-                        .flatMap(state -> Page.all(cursor -> await(store.runsAbout(id, state, null, PAGE, cursor))));
+                : Stream.concat(STATES.stream(), OpenRun.STATES.stream())
+                        .flatMap(state -> Page.all(cursor -> await(store.runsAbout(id, state, null, PAGE, cursor))))
+                        .collect(Collectors.toMap(RunRecord::id, run -> run, (_, later) -> later, LinkedHashMap::new))
+                        .values()
+                        .stream();
     }
 
-    private synchronized Map<String, List<String>> listed() {
-        if (bySubject == null) {
-            bySubject = STATES.stream()
-                    .flatMap(state -> RetentionHolds.runs(store, state))
-                    .collect(Collectors.groupingBy(
-                            run -> Objects.requireNonNullElse(run.row(), run.subject()),
-                            Collectors.mapping(RunRecord::id, Collectors.toList())));
+    private synchronized Map<String, Set<String>> listed() {
+        if (bySubject == null || listedAt.plus(FRESH).isBefore(clock.instant())) {
+            var all = new HashMap<String, Set<String>>();
+            RetentionHolds.unfinished(store.forPeople())
+                    .forEach(run -> Stream.of(run.row(), run.subject())
+                            .filter(id -> id != null && run.isAbout(id))
+                            .forEach(id -> all.computeIfAbsent(id, _ -> new TreeSet<>())
+                                    .add(run.id())));
+            bySubject = all;
+            listedAt = clock.instant();
         }
         return bySubject;
     }
@@ -66,10 +82,7 @@ public final class UnfinishedRuns {
     /** Whether a run that began until an instant may still take a step. */
     synchronized boolean anyUntil(Instant time) {
         if (oldest == null) {
-            // The list of a state misses a run that enters it meanwhile, so the open ones are read twice.
-            oldest = Stream.of(STATES, List.of(RunState.REFUSED), OpenRun.STATES)
-                    .flatMap(List::stream)
-                    .flatMap(state -> RetentionHolds.runs(store, state))
+            oldest = RetentionHolds.unfinished(store.forPeople())
                     .map(RunRecord::startedAt)
                     .min(Comparator.naturalOrder())
                     .orElse(Instant.MAX);

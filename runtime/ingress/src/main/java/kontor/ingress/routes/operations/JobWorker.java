@@ -130,7 +130,7 @@ public final class JobWorker implements AutoCloseable {
 
     private void work(String id) {
         var job = book.change(id, this::claimed);
-        var unfinished = new UnfinishedRuns(purges.store());
+        var unfinished = new UnfinishedRuns(purges.store(), purges::now);
         while (job.active() && isMine(job) && closed.getCount() > 0) {
             long began = System.nanoTime();
             var from = job.position();

@@ -103,8 +103,7 @@ public final class JobsRoutes {
                 View.class);
         var stop = new Route.Doc("Stops a job", List.of(), null, 200, View.class);
         return List.of(
-                Route.of("POST", "/jobs", start, call -> start(call, request(call)))
-                        .needs(RequiredAccess.OPERATE_SOME_BUSINESS),
+                Route.of("POST", "/jobs", start, this::start).needs(RequiredAccess.OPERATE_SOME_BUSINESS),
                 Route.get("/jobs", "The last jobs, newest first", Views.class, this::list)
                         .needs(RequiredAccess.SEE_SOME_BUSINESS),
                 Route.get(
@@ -221,8 +220,13 @@ public final class JobsRoutes {
         }
     }
 
-    Reply start(Call call, RunJob.Request request) {
+    private Reply start(Call call) {
+        var request = request(call);
         requireNoBody(context, call);
+        return start(call, request);
+    }
+
+    Reply start(Call call, RunJob.Request request) {
         var job = worker().add(context.ids().forEntity(call.source("jobs"), call.idempotencyKey()), request);
         LOG.info("{} has started job {}", caller(call), job.id());
         return Reply.json(202, view(call, job));

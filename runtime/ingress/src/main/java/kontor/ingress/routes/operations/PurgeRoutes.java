@@ -47,7 +47,7 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
     DeletionPreview preview(Call call, MatchingRows rows) {
         return DeletionPreview.of(
                 rows,
-                new UnfinishedRuns(jobs.worker().purges().store()),
+                new UnfinishedRuns(jobs.worker().purges().store(), context.clock()),
                 new RunBranches(context.store(), context.gateway()),
                 call.query().text("cursor"));
     }
@@ -98,11 +98,11 @@ record PurgeRoutes(ApiContext context, JobsRoutes jobs) {
                 rows.noun().name(),
                 storable(rows, call.query().json("where")),
                 call.query().isTrue("cancelRuns"));
+        var request =
+                new RunJob.Request(Gateway.Operation.CANCEL, RunSelection.ALL, JobsRoutes.rate(call), call.by(), purge);
+        JobsRoutes.requireNoBody(context, call);
         jobs.worker().purges().changePeriods(periods -> periods.afterPurgeOf(rows.noun()));
-        return jobs.start(
-                call,
-                new RunJob.Request(
-                        Gateway.Operation.CANCEL, RunSelection.ALL, JobsRoutes.rate(call), call.by(), purge));
+        return jobs.start(call, request);
     }
 
     // A job is not encrypted, so it must not hold a personal value.

@@ -151,7 +151,7 @@ record RetentionRoutes(ApiContext context, JobsRoutes jobs) {
             throw new KontorException(
                     Code.INVALID_PARAMETER,
                     "this period would now delete " + effect.count() + (effect.cursor() == null ? "" : " or more")
-                            + (name.contains(".") ? " runs" : " entities")
+                            + (name.contains(".") ? " runs, the messages of their types that are as old" : " entities")
                             + ", and others as they age; repeat the request with confirm=true");
         }
         context.gateway().requireUpgraded();
