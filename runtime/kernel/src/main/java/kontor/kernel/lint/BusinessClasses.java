@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Finds the classes in which businesses may use the language. */
 final class BusinessClasses {
+    static final String BUILT_IN = "kontor/kernel/builtin/";
+
     private BusinessClasses() {}
 
     /** Returns the businesses, their nested classes, and the classes that these use. */
@@ -28,12 +30,11 @@ final class BusinessClasses {
                 .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
                 .filter(home -> !home.isEmpty())
                 .collect(Collectors.toSet());
+        var unread = Stream.concat(Stream.of("java/", "kontor/sdk/", BUILT_IN), runtimeBeside(homes).stream())
+                .toList();
         while (!open.isEmpty()) {
             var name = open.remove();
-            var bytes =
-                    Stream.of("java/", "kontor/sdk/", "kontor/kernel/builtin/").anyMatch(name::startsWith)
-                            ? null
-                            : classes.bytes(name);
+            var bytes = unread.stream().anyMatch(name::startsWith) ? null : classes.bytes(name);
             // A library that does not refer to the sdk is not followed.
             if (bytes != null
                     && (homes.stream().anyMatch(name::startsWith)
@@ -49,6 +50,20 @@ final class BusinessClasses {
             }
         }
         return found;
+    }
+
+    /** Returns the packages of Kontor in which none of these lies. A business that is nested in its test leads to all of them. */
+    static List<String> runtimeBeside(Collection<String> names) {
+        return Stream.of(
+                        "kontor/kernel/",
+                        "kontor/testkit/virtual/",
+                        "kontor/testkit/memory/",
+                        "kontor/store/",
+                        "kontor/ingress/",
+                        "kontor/pekko/",
+                        "kontor/connectors/")
+                .filter(part -> names.stream().noneMatch(name -> name.startsWith(part) && !name.startsWith(BUILT_IN)))
+                .toList();
     }
 
     private static Stream<Class<?>> withNested(Class<?> type) {

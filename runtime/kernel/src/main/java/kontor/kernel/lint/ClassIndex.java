@@ -28,6 +28,7 @@ final class ClassIndex {
     private static final Pattern COMPANY = Pattern.compile("([a-z]{2,3}/[^/]+/|[^/]+/).*");
 
     private final ClassFiles files;
+    private final List<String> runtime;
     private final Map<String, Boolean> unread = new HashMap<>();
     private final Map<String, Set<String>> supertypes = new HashMap<>();
     private final Map<MethodKey, Optional<Method>> resolved = new HashMap<>();
@@ -36,6 +37,7 @@ final class ClassIndex {
 
     ClassIndex(ClassFiles files, Collection<String> businesses) {
         this.files = files;
+        this.runtime = BusinessClasses.runtimeBeside(businesses);
         for (var business : businesses) {
             var company = COMPANY.matcher(business);
             if (company.matches()) {
@@ -49,7 +51,13 @@ final class ClassIndex {
     /** Returns null for a class that is missing, damaged, or not to be read. */
     @Nullable
     ClassModel type(String name) {
-        return unread.computeIfAbsent(name, UNREAD.asMatchPredicate()::test) ? null : files.readableType(name);
+        return unread.computeIfAbsent(name, this::isUnread) ? null : files.readableType(name);
+    }
+
+    private boolean isUnread(String name) {
+        return UNREAD.matcher(name).matches()
+                || (!name.startsWith(BusinessClasses.BUILT_IN)
+                        && runtime.stream().anyMatch(name::startsWith));
     }
 
     /**

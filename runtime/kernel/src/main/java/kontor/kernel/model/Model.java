@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -340,14 +341,28 @@ public final class Model {
 
     private Map<String, List<RuleModel>> listenersByType(Set<String> types) {
         var all = new HashMap<String, List<RuleModel>>();
-        types.forEach(type -> all.put(type, listeners(type)));
+        // Most types have no rule of their own, so only the few general rules are tested for them.
+        var named = new HashSet<String>();
+        var general = new ArrayList<RuleModel>();
+        for (var rule : rules.values()) {
+            if (rule.listens() instanceof Listens.To to) {
+                named.add(to.type());
+            } else if (rule.listens() instanceof Listens.ToAny) {
+                general.add(rule);
+            }
+        }
+        types.forEach(type -> all.put(type, listeners(type, named.contains(type) ? rules.values() : general)));
         return all;
     }
 
     private List<RuleModel> listeners(String type) {
+        return listeners(type, rules.values());
+    }
+
+    private List<RuleModel> listeners(String type, Collection<RuleModel> among) {
         var verb = verbs.get(type);
         var hidden = verb == null ? type.equals(Names.WEBHOOK_SEEN) : WebhookRecords.isBookkeeping(verb);
-        return rules.values().stream()
+        return among.stream()
                 .filter(rule -> !rule.name().equals(Names.FORWARD_RULE))
                 .filter(rule -> switch (rule.listens()) {
                     case Listens.To to -> to.type().equals(type);

@@ -35,14 +35,15 @@ final class RunRows {
         }
 
         ActiveRun active(int lastStep) {
-            return new ActiveRun(
-                    run,
-                    message.message,
-                    steps().stream().filter(step -> step.index() <= lastStep).toList());
+            return new ActiveRun(run, message.message, stepsUpTo(lastStep));
         }
 
         List<StepRecord> steps() {
-            return steps.values().stream()
+            return stepsUpTo(Integer.MAX_VALUE);
+        }
+
+        private List<StepRecord> stepsUpTo(int last) {
+            return steps.headMap(last, true).values().stream()
                     .map(json -> Wire.read(json, StepRecord.class))
                     .toList();
         }

@@ -3,9 +3,7 @@ package kontor.testkit.virtual;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +27,7 @@ final class VirtualContext {
     final ResumeRates rates = new ResumeRates(() -> 1, () -> TimeUnit.MILLISECONDS.toNanos(now().toEpochMilli()));
 
     final Model model;
-    final Map<String, Model> releases = new HashMap<>();
+    final RetainedModels releases = new RetainedModels();
     final Store store;
     final Outside outside;
     final Chance chance;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -34,7 +33,7 @@ final class VirtualHost implements RunHost {
 
     private static final Progress NOTHING = new Progress(List.of(), List.of());
     private final Model model;
-    private final Map<String, Model> releases;
+    private final RetainedModels releases;
     private final Incarnation incarnation;
     private final Supplier<Instant> clock;
     private final RunThread thread;
@@ -44,7 +43,7 @@ final class VirtualHost implements RunHost {
     VirtualHost(
             BooleanSupplier isPaused,
             Model model,
-            Map<String, Model> releases,
+            RetainedModels releases,
             Incarnation incarnation,
             Supplier<Instant> clock,
             RunThread thread,
@@ -65,8 +64,8 @@ final class VirtualHost implements RunHost {
 
     @Override
     public Model release(String id) {
-        var kept = releases.get(id);
-        return kept == null ? RunHost.super.release(id) : kept.beside(id, kept.lineage(), model);
+        var kept = releases.beside(id, model);
+        return kept == null ? RunHost.super.release(id) : kept;
     }
 
     @Override
