@@ -62,8 +62,9 @@
     <kontor.jvm.flags>--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false</kontor.jvm.flags>
     <!-- Tests end before the C2 compiler pays off, and two cores have no room for a collector's own threads. The sizes save full collections,
          which the small code cache of C1 alone would cause every few seconds.
-         Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</kontor.test.compiler>
+         Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify.
+         Huge pages save a little more in a virtual machine. Only Linux knows their flag. -->
+    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kontor.test.compiler>
     <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
     <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->
@@ -86,6 +87,8 @@
       junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
       junit.platform.discovery.issue.severity.critical = WARNING
     </kontor.test.junit>
+
+    <errorprone.warnings>-XepDisableWarningsInGeneratedCode</errorprone.warnings>
 
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.1</archunit.version>
@@ -957,7 +960,7 @@
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=kontor</arg>
+                      <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=kontor</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

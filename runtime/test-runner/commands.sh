@@ -257,7 +257,12 @@ setup_command() { setup_tools "$@"; }
 # The tests that follow use this build, so CI compiles once.
 lint_command() {
     local status=0 properties=()
-    [[ $# -eq 0 ]] || refuse "./kontor lint takes no options, and was given: $*"
+    case "$*" in
+        "") ;;
+        # A warning fails no build, and most of the checks only warn.
+        --errors-only) properties=(-Derrorprone.warnings=-XepDisableAllWarnings) ;;
+        *) refuse "./kontor lint takes only --errors-only, and was given: $*" ;;
+    esac
     lock_checkout
     use_tools
     if command -v shellcheck >/dev/null; then
@@ -272,6 +277,8 @@ lint_command() {
     # Unlike the other builds, this one is long enough for the C2 compiler to pay off.
     MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 ${MAVEN_OPTS:-}" package_tests
     mv "$stamp.started" "$stamp"
-    say "the compiler found no errors; its $(grep -c '^\[WARNING\].*\.java:' "$build_log" || true) warnings are in $build_log"
+    if [[ $# -eq 0 ]]; then
+        say "the compiler found no errors; its $(grep -c '^\[WARNING\].*\.java:' "$build_log" || true) warnings are in $build_log"
+    fi
     return "$status"
 }

@@ -309,16 +309,9 @@ class ArchitectureTest {
     }
 
     private static DescribedPredicate<JavaClass> outside() {
-        return describe(
-                "do I/O",
-                type -> resideInAnyPackage(
-                                        "java.io..",
-                                        "java.net..",
-                                        "java.nio.file..",
-                                        "java.nio.channels..",
-                                        "java.sql..")
-                                .test(type)
-                        && !HARMLESS.contains(type.getFullName()));
+        var packages =
+                resideInAnyPackage("java.io..", "java.net..", "java.nio.file..", "java.nio.channels..", "java.sql..");
+        return describe("do I/O", type -> packages.test(type) && !HARMLESS.contains(type.getFullName()));
     }
 
     private static boolean readsClock(JavaAccess<?> access) {

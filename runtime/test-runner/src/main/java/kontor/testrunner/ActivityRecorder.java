@@ -3,6 +3,7 @@ package kontor.testrunner;
 import java.io.PrintWriter;
 import java.lang.reflect.AnnotatedElement;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.commons.annotation.Testable;
@@ -16,6 +17,13 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Writes an {@link Activity} whenever a test starts or ends, so that the runner can tell which one hangs. */
 record ActivityRecorder(PrintWriter activities) implements TestExecutionListener {
+    private static final ClassValue<List<AnnotatedElement>> FIXTURES = new ClassValue<>() {
+        @Override
+        protected List<AnnotatedElement> computeValue(Class<?> type) {
+            return withFixtures(type).toList();
+        }
+    };
+
     @Override
     public void executionStarted(TestIdentifier test) {
         var name = test.getLegacyReportingName();
@@ -45,8 +53,8 @@ record ActivityRecorder(PrintWriter activities) implements TestExecutionListener
     static Duration ownTimeout(TestIdentifier test) {
         Stream<AnnotatedElement> parts = switch (test.getSource().orElse(null)) {
             case MethodSource method ->
-                Stream.concat(Stream.of(method.getJavaMethod()), withFixtures(method.getJavaClass()));
-            case ClassSource type -> withFixtures(type.getJavaClass());
+                Stream.concat(Stream.of(method.getJavaMethod()), FIXTURES.get(method.getJavaClass()).stream());
+            case ClassSource type -> FIXTURES.get(type.getJavaClass()).stream();
             case null, default -> Stream.empty();
         };
         return parts.flatMap(part -> AnnotationSupport.findAnnotation(part, Timeout.class).stream())

@@ -24,6 +24,9 @@ final class JvmProcess {
     /** Only a parent process learns the processor time of a JVM together with that of the nodes and servers that it started. */
     private static final String TIMED = "\"$@\"; status=$?; times >\"$0\"; exit $status";
 
+    /** Lets Linux fire timers up to 0.4 ms late. Idle threads of Cassandra otherwise spend a fifth of its time waking from sleeps of microseconds. */
+    private static final String COARSE_TIMERS = "{ echo 400000 >/proc/self/timerslack_ns; } 2>/dev/null; ";
+
     private static final Pattern TIME = Pattern.compile("(\\d+)m(\\d+)[.,]");
     private static final int LOG_TAIL = 30;
     private static final Activity BETWEEN_CLASSES =
@@ -70,8 +73,9 @@ final class JvmProcess {
     }
 
     private List<String> command(Batch batch, Class<?> main) {
+        var script = batch.group() == Group.SOLO ? TIMED : COARSE_TIMERS + TIMED;
         var command = new ArrayList<>(
-                List.of("bash", "-c", TIMED, folder.resolve("times").toString()));
+                List.of("bash", "-c", script, folder.resolve("times").toString()));
         if (batch.group() == Group.CORE || batch.group() == Group.INTEGRATION) {
             // The checks should report first, and the nodes of a cluster must not miss their heartbeats.
             command.addAll(List.of("nice", "-n", "3"));

@@ -58,7 +58,8 @@ class GradleProjectIT {
                 "\"Thank you\"",
                 "\"Call +\" + com.google.i18n.phonenumbers.PhoneNumberUtil.getInstance().getCountryCodeForRegion(\"CH\")");
         Files.writeString(
-                project.resolve("gradle.properties"), "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC\n");
+                project.resolve("gradle.properties"),
+                "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off\n");
     }
 
     @Test

@@ -34,6 +34,7 @@ final class PageReader implements AutoCloseable {
     /** Maven and the JVM of its tests exit before the C2 compiler pays off. */
     private static final String QUICK_START =
             "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions"
+                    + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off"
                     + " -XX:-BytecodeVerificationRemote -DargLine=-XX:TieredStopAtLevel=1";
 
     private final Path folder;

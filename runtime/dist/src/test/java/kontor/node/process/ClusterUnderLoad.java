@@ -255,7 +255,9 @@ abstract class ClusterUnderLoad {
     void await(String what, BooleanSupplier condition) throws IOException {
         var until = System.nanoTime() + Patience.USUAL.toNanos();
         while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what + cluster.logs()).isLessThan(until);
+            if (System.nanoTime() > until) {
+                throw new AssertionError(what + cluster.logs());
+            }
             LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
     }

@@ -34,6 +34,9 @@ final class NodeProcess implements AutoCloseable {
             "-XX:MetaspaceSize=128m",
             "-XX:ReservedCodeCacheSize=256m",
             "-XX:+UseSerialGC",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
+            "-Xlog:pagesize=off",
             "-XX:TieredStopAtLevel=1");
 
     private static final String LAUNCHERS_FLAGS = "@" + ROOT.resolve("runtime/dist/src/lib/java.options");

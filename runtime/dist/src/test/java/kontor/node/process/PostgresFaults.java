@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.node.history.Guests;
 import kontor.testkit.postgres.PostgresServer;
+import kontor.testkit.postgres.ScramSecret;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +46,7 @@ abstract class PostgresFaults extends ClusterUnderLoad {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         primary = PostgresServer.create();
-        primary.execute("postgres", "CREATE ROLE " + ROLE + " LOGIN PASSWORD '" + PASSWORD + "'");
+        primary.execute("postgres", "CREATE ROLE " + ROLE + " LOGIN PASSWORD '" + ScramSecret.of(PASSWORD) + "'");
         primary.execute("postgres", "CREATE DATABASE shop OWNER " + ROLE);
         standby = primary.standby();
         var store = ClusterStore.postgres(ports(), "shop", ROLE + ":" + PASSWORD);

@@ -7,6 +7,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Meters;
 import kontor.testkit.contract.StoreFixtures;
 import kontor.testkit.postgres.PostgresServer;
+import kontor.testkit.postgres.ScramSecret;
 
 /** Schemas in a database whose owner is no superuser, and whose defaults and collation are not those that a store needs. */
 final class Schemas {
@@ -19,7 +20,7 @@ final class Schemas {
     private static String database() {
         admin(
                 "postgres",
-                "CREATE ROLE depot LOGIN PASSWORD '" + PASSWORD + "'",
+                "CREATE ROLE depot LOGIN PASSWORD '" + ScramSecret.of(PASSWORD) + "'",
                 "CREATE DATABASE depot OWNER depot TEMPLATE template0 " + languageCollation(),
                 "ALTER DATABASE depot SET synchronous_commit = off",
                 "ALTER DATABASE depot SET default_transaction_isolation = serializable");

@@ -67,7 +67,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private void initialise() throws IOException {
-        ServerPrograms.handOver(Files.writeString(folder.resolve("password"), password));
+        ServerPrograms.handOver(Files.writeString(folder.resolve("password"), ScramSecret.of(password)));
         ServerPrograms.run(
                 folder, words("initdb -D data -U " + USER + " -A scram-sha-256 --pwfile=password -E UTF8 --no-sync"));
     }

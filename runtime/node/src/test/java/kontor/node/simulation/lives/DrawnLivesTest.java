@@ -7,6 +7,7 @@ import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ class DrawnLivesTest {
 
     @Test
     @Simulator
+    @Timeout(1_800)
     void aRunComputesTheRightResultThroughYearsOfPruningAndEdits() {
         var failures = new LinkedHashMap<String, String>();
         var moves = new Moves();
