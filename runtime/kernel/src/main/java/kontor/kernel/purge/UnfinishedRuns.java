@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -70,7 +71,7 @@ public final class UnfinishedRuns {
             var all = new HashMap<String, Set<String>>();
             RetentionHolds.unfinished(store.forPeople())
                     .forEach(run -> Stream.of(run.row(), run.subject())
-                            .filter(id -> id != null && run.isAbout(id))
+                            .filter(Objects::nonNull)
                             .forEach(id -> all.computeIfAbsent(id, _ -> new TreeSet<>())
                                     .add(run.id())));
             bySubject = all;

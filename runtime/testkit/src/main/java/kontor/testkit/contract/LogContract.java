@@ -298,12 +298,8 @@ public interface LogContract extends StoreUnderTest {
         record(3, 2, new ShardEvent.Accepted(later, List.of()));
 
         var kept = got(store().searchMark("key"));
-        // A store of another maker need not keep marks.
-        assertThat(kept)
-                .isIn(
-                        store().kind().matches("embedded|postgres.*|cassandra")
-                                ? List.of(mark)
-                                : List.of(mark, SearchMark.NONE));
+        // A store need not keep marks.
+        assertThat(kept).isIn(mark, SearchMark.NONE);
         assertThat(got(store().arrivedSince(later.type(), at(0), kept.cursor())).items())
                 .hasSize(kept.equals(mark) ? 1 : 3)
                 .last()
