@@ -254,6 +254,16 @@ test_command() {
 
 setup_command() { setup_tools "$@"; }
 
+# Builds the agent SharedLinters into target/linters.
+build_linter_agent() {
+    local folder="$home/target/linters"
+    mkdir -p "$folder"
+    maven_project="$home/$runner/linters.xml" maven -q dependency:build-classpath -DincludeScope=runtime "-Dmdep.outputFile=$folder/jars"
+    "$java_home/bin/javac" -d "$folder" "$home/$runner/src/main/java/kontor/testrunner/SharedLinters.java"
+    echo "Premain-Class: kontor.testrunner.SharedLinters" >"$folder/manifest"
+    "$java_home/bin/jar" -c -f "$folder/agent.jar" -m "$folder/manifest" -C "$folder" kontor
+}
+
 # The tests that follow use this build, so CI compiles once.
 lint_command() {
     local status=0 properties=()
@@ -274,8 +284,12 @@ lint_command() {
     # The linters are plugins of the compiler, which would skip the classes that were built without them.
     rm -rf "$stamp" "$home"/{runtime/*,business-examples/*,business-examples/shop/client}/target/{classes,test-classes}
     say "compiling all modules with Error Prone and NullAway ..."
+    build_linter_agent
+    # The paths are relative, because Maven splits its options at spaces.
+    local agent=-javaagent:target/linters/agent.jar=target/linters/jars
+    cd "$home" || exit
     # Unlike the other builds, this one is long enough for the C2 compiler to pay off.
-    MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 ${MAVEN_OPTS:-}" package_tests
+    MAVEN_OPTS="$agent -XX:TieredStopAtLevel=4 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 ${MAVEN_OPTS:-}" package_tests
     mv "$stamp.started" "$stamp"
     if [[ $# -eq 0 ]]; then
         say "the compiler found no errors; its $(grep -c '^\[WARNING\].*\.java:' "$build_log" || true) warnings are in $build_log"
