@@ -43,6 +43,10 @@ public final class JdbcUrl {
         return Dialect.of(text);
     }
 
+    boolean isEmbeddedH2() {
+        return dialect() == Dialect.H2 && isInProcess();
+    }
+
     /** Whether the database runs inside the node's process. */
     boolean isInProcess() {
         return dialect() == Dialect.SQLITE

@@ -8,9 +8,13 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The connections of one release to one data source. */
 final class Pool implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Pool.class);
+
     /** The shortest wait that HikariCP allows. Between such waits a refused connection is noticed. */
     private static final int POLL_MILLIS = 250;
 
@@ -18,6 +22,9 @@ final class Pool implements AutoCloseable {
     private final DriverSource driver;
     private final Consumer<Pool> onClose;
     private volatile @Nullable HikariDataSource connections;
+    /** H2 closes its database with the last connection: one in memory loses its rows, and a file is compacted. This one is never lent. */
+    private @Nullable Connection keeper;
+
     private boolean closed;
 
     Pool(SqlSettings settings, DriverSource driver, Consumer<Pool> onClose) {
@@ -55,6 +62,9 @@ final class Pool implements AutoCloseable {
         }
         var open = connections;
         if (open == null) {
+            if (keeper == null && settings.url().isEmbeddedH2()) {
+                keeper = driver.getConnection();
+            }
             open = new HikariDataSource(config());
             connections = open;
         }
@@ -123,6 +133,11 @@ final class Pool implements AutoCloseable {
         connections = null;
         if (open != null) {
             open.close();
+        }
+        try (var _ = keeper) {
+            keeper = null;
+        } catch (SQLException e) {
+            LOG.warn("{} was not closed cleanly: SQLSTATE {}", settings.title(), e.getSQLState());
         }
     }
 

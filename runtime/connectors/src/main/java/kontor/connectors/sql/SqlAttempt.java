@@ -90,7 +90,7 @@ final class SqlAttempt {
      * answer to a commit would be lost. It also closes the file of an embedded H2.
      */
     private void stop(SqlSession session, Connection connection, CountDownLatch ended, Runnable interrupt) {
-        var hasFile = dialect == Dialect.H2 && source.settings().url().isInProcess();
+        var hasFile = source.settings().url().isEmbeddedH2();
         long until = System.nanoTime() + GRACE.toNanos();
         try {
             while (ended.getCount() > 0 && System.nanoTime() - until < 0) {
