@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,8 +29,11 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepRecord;
+import kontor.kernel.run.replay.Lineup;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.Business;
@@ -101,13 +106,19 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldAndNothingIsStrandedWhateverHappens() {
-        Seeds.first(SEEDS, 1600063349).forEach(seed -> new Life(seed).play(false));
+        Seeds.first(SEEDS, 1600063349, 594976403, 534001958).forEach(seed -> new Life(seed).play(false));
     }
 
     @Test
     @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
         Seeds.first(SEEDS / 2).forEach(seed -> new Life(seed).play(true));
+    }
+
+    @Test
+    @Simulator
+    void aBatchRepeatsNoWriteWhenSeveralOfItsRunsAreCancelledAfterACrash() {
+        Seeds.first(SEEDS * 4).forEach(seed -> new Life(seed).cancelInBatch());
     }
 
     private static final class Life implements Witness {
@@ -120,6 +131,9 @@ class FlowSimulationTest {
         private final Set<String> executing = new HashSet<>();
         private final Set<String> begun = new HashSet<>();
         private final List<Instant> throttledStarts = new ArrayList<>();
+        /** For each retry after KON-5302, which allows a batch to repeat a write, the numbers of its messages. */
+        private final List<Long> mayRepeat = new ArrayList<>();
+
         private boolean paused;
 
         Life(long seed) {
@@ -145,7 +159,7 @@ class FlowSimulationTest {
                                 dice.clocksJump()
                                         ? List.of(-86_400, -4, 4, 86_400).get(random.nextInt(4))
                                         : 0);
-                    default -> submit();
+                    default -> submit(() -> VERBS.get(random.nextInt(VERBS.size())));
                 }
                 node.work(random.nextInt(40));
                 if (pauses && random.nextInt(8) == 0) {
@@ -158,6 +172,23 @@ class FlowSimulationTest {
             dice.calm();
             setClocks(0);
             node.advance(Duration.ofDays(3));
+            checkEnd();
+        }
+
+        void cancelInBatch() {
+            IntStream.range(0, 3).forEach(_ -> submit(() -> $.Tally.sweep));
+            for (int i = 0; i < 1_000 && written().size() < 3; i++) {
+                node.work(1);
+            }
+            node.crash();
+            var members = new ArrayList<>(runs.keySet());
+            Collections.shuffle(members, random);
+            members.stream().limit(2).forEach(run -> {
+                node.operate(run, Operation.CANCEL);
+                node.work(random.nextInt(30));
+            });
+            dice.calm();
+            node.advance(Duration.ofHours(3));
             checkEnd();
         }
 
@@ -178,10 +209,10 @@ class FlowSimulationTest {
                     .forEach(shard -> node.setClock(shard, Duration.ofSeconds(seconds)));
         }
 
-        private void submit() {
+        private void submit(Supplier<Event<Hit>> verb) {
             var hit = new Hit("t" + random.nextInt(4), "k" + random.nextInt(3), hits.size());
             var id = "m" + hit.number();
-            var type = VERBS.get(random.nextInt(VERBS.size())).name();
+            var type = verb.get().name();
             hits.put(id, hit);
             node.submit(Admission.admit(
                     MODEL, new Admission.Inbound(id, Message.EVENTS, type, null, node.now(), Json.of(hit), "", null)));
@@ -211,11 +242,21 @@ class FlowSimulationTest {
                         accepted.runs().forEach(run -> runs.put(run.id(), run));
                     } else if (event instanceof ShardEvent.Moved(var run)) {
                         runs.put(run.id(), run);
+                    } else if (event instanceof ShardEvent.Stepped stepped) {
+                        stepped.steps().forEach(this::noteConsent);
                     }
                 }
                 // Each attempt begins with a call, so some record ends while it executes.
                 runs.values().forEach(run -> track(run, at));
                 checkLimits();
+            }
+        }
+
+        private void noteConsent(StepRecord step) {
+            if (Lineup.of(step).repeats()) {
+                BatchSteps.membersOf(List.of(step))
+                        .forEach(member ->
+                                mayRepeat.add(hits.get(member.message()).number()));
             }
         }
 
@@ -279,14 +320,23 @@ class FlowSimulationTest {
             checkBatches();
         }
 
-        private void checkBatches() {
-            var seen = join(store.entity("Tally", "batches"))
+        private List<Long> written() {
+            return join(store.entity("Tally", "batches"))
                     .map(found -> Json.as(Json.of(found.state()), Tally.class).seen())
                     .orElse(List.of());
+        }
+
+        private void checkBatches() {
+            var seen = written();
             var done = of("batched")
                     .filter(run -> run.state() == RunState.COMPLETED)
                     .map(run -> hit(run).number());
-            assertThat(seen).as("messages in batches").doesNotHaveDuplicates().containsAll(done.toList());
+            assertThat(seen).as("messages in batches").containsAll(done.toList());
+            var withoutConsent = new ArrayList<>(seen);
+            mayRepeat.forEach(withoutConsent::remove);
+            assertThat(withoutConsent)
+                    .as("writes that no operator has allowed to repeat")
+                    .doesNotHaveDuplicates();
             assertThat(of("batched").filter(run -> run.state() != RunState.CANCELLED))
                     .as("members, which end as their batch does")
                     .allMatch(run -> run.state() == executor(run).state());

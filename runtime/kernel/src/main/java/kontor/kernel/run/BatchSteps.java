@@ -107,7 +107,13 @@ public final class BatchSteps {
         if (hasWorked || steps.stream().anyMatch(EarlierWork::counts)) {
             after.add(from.id());
         }
-        return new Lineup(false, cutOff, false, after).in(steps.getFirst());
+        return new Lineup(false, cutOff || needsConsent(current(steps).getFirst()), false, after).in(steps.getFirst());
+    }
+
+    /** Whether a batch step says that a write may have no record, and that no operator has allowed it to be repeated. */
+    @ApiStatus.Internal
+    public static boolean needsConsent(StepRecord step) {
+        return Lineup.of(step).needsConsent();
     }
 
     /** Returns the steps that count for a replay: those of a batch since it last lost a message. */

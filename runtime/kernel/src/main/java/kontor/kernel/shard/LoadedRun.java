@@ -31,6 +31,8 @@ final class LoadedRun {
     private final TreeSet<Integer> open = new TreeSet<>();
     /** Whether the step after the last recorded one may have been a write that has taken effect. */
     private boolean isInDoubt;
+    /** Whether the same doubt from an earlier attempt is recorded in the current line-up of its batch. */
+    private boolean needsConsent;
 
     private int last = -1;
     private StepKind lastKind = StepKind.UNKNOWN;
@@ -100,6 +102,7 @@ final class LoadedRun {
                 undos = false;
                 // The body of a batch registers its own undos again, but not its earlier branches.
                 jointUndos &= StepKind.BATCH.is(step);
+                needsConsent = BatchSteps.needsConsent(step);
                 compensationMarker = null;
             }
             default -> {
@@ -134,7 +137,7 @@ final class LoadedRun {
 
     /** Whether a cancelled run may have made a write that it has not recorded. */
     boolean isCutOff() {
-        return isInDoubt && !isOpen(last);
+        return needsConsent || (isInDoubt && !isOpen(last));
     }
 
     /** Whether a run that does not execute has a step that may have had its effect, and whose {@code undo} it has not reached. */

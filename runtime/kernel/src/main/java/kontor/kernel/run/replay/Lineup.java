@@ -33,9 +33,14 @@ public record Lineup(boolean again, boolean cutOff, boolean repeats, List<String
                 request.path("after").valueStream().map(JsonNode::asText).toList());
     }
 
+    /** Whether a write may have no record, and no operator has allowed it to be repeated. Each later line-up inherits that. */
+    public boolean needsConsent() {
+        return cutOff && !repeats;
+    }
+
     /** Returns the line-up that replaces this one. */
     public Lineup next(boolean interrupted) {
-        return new Lineup(true, interrupted, false, after);
+        return new Lineup(true, interrupted || needsConsent(), false, after);
     }
 
     public Lineup repeating() {
