@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 @ApiStatus.Internal
 public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
     private static final int TRIES = 20;
+    private static final int MOST_VERSIONS_OF_VECTORS = 1_500;
 
     /** By then nothing that the last write has begun is under way, such as the release of a unique value. */
     private static final Duration SETTLED = Duration.ofMinutes(30);
@@ -137,7 +138,11 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
         var noun = rows.noun();
         boolean leavesNothing = Tombstone.is(entity)
                 || !(UniqueValues.any(noun) || Meaning.any(noun) || entity.version() >= HistoryCheckpoint.INTERVAL);
+        // Cassandra orders vectors by their versions, and deleting a row does not reset that order for high ones.
+        boolean ordersVectors =
+                !host.store().indexesSubjects() && Meaning.any(noun) && entity.version() > MOST_VERSIONS_OF_VECTORS;
         return leavesNothing
+                && !ordersVectors
                 && age(entity).compareTo(SETTLED) > 0
                 && !hasMessages(id, entity)
                 && !mayHaveMessagesOfRemovedTriggers(id, entity);

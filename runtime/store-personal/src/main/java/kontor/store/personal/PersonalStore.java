@@ -458,10 +458,12 @@ public final class PersonalStore extends ForwardingStore {
 
     // --- vectors
 
-    /** Deletes the encrypted embedding of a purged entity. Blocks. */
+    /** Deletes the embedding of a purged entity, where it has not gone with its row. Blocks. */
     public void deleteVector(String noun, String id, long version) {
         if (vectorsOf(noun) instanceof PersonalVectors vectors) {
             vectors.deleteUpTo(id, version);
+        } else {
+            await(inner.embed(noun, id, version, new float[] {0}));
         }
     }
 

@@ -252,6 +252,42 @@ public interface ArchiveContract extends StoreUnderTest {
     }
 
     @Test
+    default void aPurgeTakesTheVectorAndANewEntityOfThatIdGetsItsOwn() {
+        var old = new float[] {1, 0, 0};
+        var own = new float[] {0, 1, 0};
+        var history = StoreFixtures.versions("x", 40);
+        history.stream().map(store()::write).toList().forEach(this::got);
+        got(store().embed("Thing", "x", 40, old));
+        var purge = purged(history.getLast(), Tombstone.BARRING);
+        write(purge);
+        got(store().embed("Thing", "x", 40, old));
+        got(store().embed("Thing", "x", purge.event().version(), new float[] {0}));
+        assertThat(items(archive())).noneMatch(Item.Vector.class::isInstance);
+
+        var again = StoreFixtures.stored(
+                THING, "x", purge.after(), new EntityCommand.Create(StoreFixtures.thing("{'id':'x'}")), 5_001);
+        write(again);
+        assertThat(got(store().nearest("Thing", old, Filter.EVERY, 1))).isEmpty();
+        got(store().embed("Thing", "x", again.event().version(), old));
+        assertThat(got(store().nearest("Thing", old, Filter.EVERY, 1))).hasSize(1);
+        got(store().embed("Thing", "x", again.event().version(), own));
+        got(store().embed("Thing", "x", 40, old));
+        assertThat(got(store().nearest("Thing", own, Filter.EVERY, 1)))
+                .singleElement()
+                .matches(found -> found.score() > 0.99);
+
+        var second = purged(again, Tombstone.PLAIN);
+        write(second);
+        write(purged(second, Tombstone.NONE));
+        write(created("x", "{'id':'x'}", 6_000));
+        assertThat(got(store().nearest("Thing", old, Filter.EVERY, 1))).isEmpty();
+        got(store().embed("Thing", "x", 1, own));
+        assertThat(got(store().nearest("Thing", own, Filter.EVERY, 1)))
+                .singleElement()
+                .matches(found -> found.score() > 0.99);
+    }
+
+    @Test
     default void anIdWhoseEntityHasLeftNothingBeginsAgainAtItsFirstVersion() {
         var first = created("x", "{'id':'x','views':7}", 1);
         write(first);

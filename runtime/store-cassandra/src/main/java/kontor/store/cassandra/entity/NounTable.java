@@ -34,7 +34,7 @@ public final class NounTable {
     public static final String SLOT = "_slot";
     public static final String ID = "id";
     public static final String VERSION = "_version";
-    static final String BORN = "_born";
+    public static final String BORN = "_born";
     static final String CREATED = "_created";
     public static final String CREATED_KEY = "_k_created";
     static final String UPDATED = "_updated";

@@ -18,17 +18,10 @@ import kontor.store.cassandra.entity.NounTables;
 import kontor.store.cassandra.entity.VectorColumns;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores and searches the embeddings of entities, as vectors in their rows. Any node writes them, not only the shard's
- * owner, so a write timestamp is made of the entity's version first and the time second: the embedding of an older
- * version has no effect, whenever it arrives.
- */
+/** Stores and searches the embeddings of entities, as vectors in their rows. {@link VectorStamp} orders their writes. */
 public final class CassandraEmbeddings {
     private static final long EPOCH_MILLIS =
             Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
-    private static final int TIME_BITS = 40;
-    // Beyond this version, only the time orders the writes.
-    private static final long MAX_VERSION = 1L << 22;
 
     private final Cql cql;
     private final NounTables nouns;
@@ -58,7 +51,7 @@ public final class CassandraEmbeddings {
     /** Returns a write timestamp. For the same version, later calls return later timestamps. */
     private long writeTimestamp(long version) {
         long now = clock.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis() - EPOCH_MILLIS));
-        return (Math.min(version, MAX_VERSION) << TIME_BITS) | now;
+        return VectorStamp.usual(version, now);
     }
 
     /** See {@link kontor.kernel.port.Store#embed}. */
@@ -66,7 +59,8 @@ public final class CassandraEmbeddings {
         var table = nouns.get(noun);
 
         return NounQuery.readRow(cql, table.some(List.of()), id).thenCompose(row -> {
-            if (row.isEmpty() || !NounTable.exists(row.get())) {
+            // The vector of a high version outlasts the purge of its row, and has to be cleared.
+            if (row.isEmpty() || (vector.length > 0 && !NounTable.exists(row.get()))) {
                 return CompletableFuture.completedStage(null);
             }
             return vector.length > 0
@@ -82,10 +76,19 @@ public final class CassandraEmbeddings {
     }
 
     private CompletionStage<Void> write(NounTable table, String id, long version, float[] vector) {
+        long usual = writeTimestamp(version);
+        return writeAt(usual, table, id, version, vector)
+                .thenCompose(_ -> VectorStamp.read(cql, table, id))
+                .thenCompose(stamp -> stamp.hides(version, usual)
+                        ? writeAt(stamp.lifted(version), table, id, version, vector)
+                        : CompletableFuture.completedStage(null));
+    }
+
+    private CompletionStage<Void> writeAt(long timestamp, NounTable table, String id, long version, float[] vector) {
         var values = new ArrayList<@Nullable Object>();
         var sql = new StringBuilder("UPDATE " + Cql.quoted(table.relation()) + " USING TIMESTAMP ? SET \""
                 + NounTable.EMBEDDED_VERSION + "\" = ?, \"" + NounTable.LENGTH + "\" = ?");
-        values.add(writeTimestamp(version));
+        values.add(timestamp);
         values.add(version);
         values.add(vector.length);
         var lengths = new java.util.TreeSet<>(columns.lengths(table));

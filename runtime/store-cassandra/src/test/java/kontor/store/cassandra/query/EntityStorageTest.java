@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Scored;
@@ -27,6 +28,7 @@ import kontor.store.cassandra.Keyspace;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.entity.EntityPlans;
 import kontor.store.cassandra.entity.NounTables;
+import kontor.store.cassandra.entity.VectorColumns;
 import kontor.store.cassandra.log.CqlChange;
 import kontor.store.cassandra.log.EntryApplier;
 import kontor.store.cassandra.log.LogEntry;
@@ -204,5 +206,30 @@ final class EntityStorageTest {
                         plan.version(writes.getFirst().noun(), writes.getFirst().id()))
                 .hasMessageContaining("was not prepared");
         assertThat(plan.version(writes.getLast().noun(), writes.getLast().id())).isEqualTo(1);
+    }
+
+    @Test
+    void theVectorOfAHighVersionIsClearedAfterItsRowIsPurged() {
+        var nouns = open(THING);
+        var embeddings = new CassandraEmbeddings(cql, nouns);
+        var first = StoreFixtures.created("x", "{'id':'x'}", 1);
+        write(nouns, first);
+        await(embeddings.embed("Thing", "x", 5_000, new float[] {1, 0}));
+        write(
+                nouns,
+                StoreFixtures.stored(
+                        THING,
+                        "x",
+                        first.after(),
+                        new EntityCommand.Purge(
+                                Tombstone.BARRING, 1, first.event().time()),
+                        2));
+        var query = "SELECT " + Cql.quoted(VectorColumns.name(2)) + " FROM "
+                + Cql.quoted(nouns.get("Thing").relation());
+        assertThat(await(cql.all(query))).singleElement().matches(row -> !row.isNull(0));
+
+        await(embeddings.embed("Thing", "x", 5_001, new float[0]));
+
+        assertThat(await(cql.all(query))).singleElement().matches(row -> row.isNull(0));
     }
 }
