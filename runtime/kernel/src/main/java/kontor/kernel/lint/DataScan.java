@@ -4,6 +4,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ final class DataScan implements RuleAnalysis {
 
     private final Map<String, Optional<String>> templates = new ConcurrentHashMap<>();
     private final Set<String> records = new HashSet<>();
+    private final Map<String, List<Method>> reached = new HashMap<>();
+    private final Map<String, String> constants = new HashMap<>();
+    private final Map<String, List<String>> constructorInputs = new HashMap<>();
     private @Nullable OwnCalls calls;
 
     DataScan(
@@ -125,7 +129,7 @@ final class DataScan implements RuleAnalysis {
 
     @Override
     public synchronized String constantsOf(String rule) {
-        return uses.constantsOf(methods(rule));
+        return constants.computeIfAbsent(rule, _ -> uses.constantsOf(methods(rule)));
     }
 
     @Override
@@ -172,7 +176,7 @@ final class DataScan implements RuleAnalysis {
         if (lambda == null || lambda.getClass().getNestHost() == BuiltIn.class) {
             return List.of();
         }
-        return calls().from(bodiesOf(lambda));
+        return reached.computeIfAbsent(name, _ -> List.copyOf(calls().from(bodiesOf(lambda))));
     }
 
     private synchronized DataUse readData(String name) {
@@ -196,7 +200,8 @@ final class DataScan implements RuleAnalysis {
             method.model().code().ifPresent(code -> Operands.follow(code, new Changes(model, wires, found.changed())));
             uses.of(method).forEach(use -> add(use, found));
         }
-        records.forEach(record -> found.read().addAll(ConstructorInputs.of(record, classes)));
+        records.forEach(record -> found.read()
+                .addAll(constructorInputs.computeIfAbsent(record, _ -> ConstructorInputs.of(record, classes))));
         if (Objects.requireNonNull(model.rule(name)).answers()) {
             flow.answers(methods.getFirst());
         }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
  * side of too many: a virtual call reaches every implementation, also those of objects that were read from JSON.
  */
 final class OwnCalls {
+    private static final Set<String> SORTING = Set.of("sort", "sorted", "naturalOrder", "reverseOrder");
+
     private final ClassIndex classes;
     private final UseIndex uses;
     private final Map<String, List<String>> subtypes = new HashMap<>();
@@ -88,7 +91,7 @@ final class OwnCalls {
         var direct = Stream.concat(Stream.of(target.owner()), others.stream())
                 .map(type -> new MethodKey(type, target.name(), target.descriptor()));
         // The JDK calls these when it sorts.
-        return target.name().matches("sort|sorted|naturalOrder|reverseOrder")
+        return SORTING.contains(target.name())
                 ? Stream.concat(
                         direct,
                         subtypes.keySet().stream()

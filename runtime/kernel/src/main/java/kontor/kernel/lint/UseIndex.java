@@ -13,6 +13,7 @@ final class UseIndex {
     private final ClassIndex classes;
     private final Bodies bodies;
     private final Map<MethodKey, List<Use>> uses = new HashMap<>();
+    private final Map<Use.Field, List<Use.Lambda>> held = new HashMap<>();
 
     UseIndex(ClassIndex classes) {
         this.classes = classes;
@@ -32,6 +33,10 @@ final class UseIndex {
 
     /** Returns the lambdas that a class's constructors and static initialiser put into a field. */
     List<Use.Lambda> heldBy(Use.Field field) {
+        return held.computeIfAbsent(field, this::findHeld);
+    }
+
+    private List<Use.Lambda> findHeld(Use.Field field) {
         return classes.supertypes(field.owner()).stream()
                 .filter(classes::isOwn)
                 .flatMap(owner -> initialisers(owner).stream())
