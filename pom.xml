@@ -64,7 +64,7 @@
          which the small code cache of C1 alone would cause every few seconds.
          Verifying the classes takes a tenth of their time; the nodes that they start as processes do verify.
          Huge pages save a little more in a virtual machine. Only Linux knows their flag. -->
-    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kontor.test.compiler>
+    <kontor.test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.3 -XX:+UseSerialGC -Xms768m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=512m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</kontor.test.compiler>
     <!-- Surefire, Failsafe and ./kontor test all read the properties that start with kontor.test. A module may override them. -->
     <kontor.test.flags>${kontor.jvm.flags} ${kontor.test.compiler}</kontor.test.flags>
     <!-- How many test classes of a module run at a time. They share one JVM, which loads and compiles each class once. -->

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -311,7 +312,11 @@ class ArchitectureTest {
     private static DescribedPredicate<JavaClass> outside() {
         var packages =
                 resideInAnyPackage("java.io..", "java.net..", "java.nio.file..", "java.nio.channels..", "java.sql..");
-        return describe("do I/O", type -> packages.test(type) && !HARMLESS.contains(type.getFullName()));
+        var known = new HashMap<String, Boolean>();
+        return describe(
+                "do I/O",
+                type -> known.computeIfAbsent(type.getPackageName(), _ -> packages.test(type))
+                        && !HARMLESS.contains(type.getFullName()));
     }
 
     private static boolean readsClock(JavaAccess<?> access) {

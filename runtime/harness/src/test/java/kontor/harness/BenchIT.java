@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import kontor.kernel.model.Json;
+import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,7 @@ class BenchIT {
     /** The tests of runtime/dist train this start-up cache. A JVM that finds none starts without it. */
     private static final Path CACHE = Path.of("../node/target/kontor-node.aot").toAbsolutePath();
 
-    private static final String JVM = "--jvm=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:aot*=off,cds*=off"
+    private static final String JVM = "--jvm=" + ShortLivedJvm.LINE + " -Xlog:aot*=off,cds*=off"
             + (CACHE.toString().contains(" ") ? "" : " -XX:AOTCache=" + CACHE);
 
     @Test

@@ -1,6 +1,7 @@
 package kontor.node;
 
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Deadlines that only end a hang. They say nothing about speed, so they are far beyond what a busy machine needs.
@@ -14,4 +15,15 @@ public final class Patience {
     public static final Duration LONG = USUAL.multipliedBy(10);
 
     private Patience() {}
+
+    /** Pauses before the next look: the longer the wait has been, the longer, because looking takes processor time from the node.
+     *
+     * @param since the {@link System#nanoTime} at which the wait began
+     */
+    public static void pause(long since) {
+        LockSupport.parkNanos(Math.clamp(
+                (System.nanoTime() - since) / 5,
+                Duration.ofMillis(20).toNanos(),
+                Duration.ofMillis(200).toNanos()));
+    }
 }

@@ -78,7 +78,8 @@ final class JvmProcess {
                 List.of("bash", "-c", script, folder.resolve("times").toString()));
         if (batch.group() == Group.CORE || batch.group() == Group.INTEGRATION) {
             // The checks should report first, and the nodes of a cluster must not miss their heartbeats.
-            command.addAll(List.of("nice", "-n", "3"));
+            // Their load also lasts as long as their restarts do, so a cluster that is held up costs more.
+            command.addAll(List.of("nice", "-n", "7"));
         }
         command.add(jdkTool("java"));
         command.addAll(batch.javaArguments(main, folder));

@@ -14,6 +14,7 @@ import java.util.Map;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
 import kontor.node.process.StartUpCache;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,7 +107,7 @@ class ArchiveIT {
                         "HOME",
                         "/nonexistent",
                         "KONTOR_JAVA_OPTS",
-                        "-Djava.io.tmpdir=" + readOnly + " -Xmx512m -XX:TieredStopAtLevel=1"));
+                        "-Djava.io.tmpdir=" + readOnly + " -Xmx512m " + ShortLivedJvm.LINE));
         assertThat(arguments(node)).contains("-Dkontor.start-up-cache=" + data.resolve("cache"));
         assertThat(stop(node)).doesNotContain("WARNING", "Permission denied", "Read-only");
         assertThat(data.resolve("kontor.db")).isNotEmptyFile();
@@ -167,7 +168,7 @@ class ArchiveIT {
         var builder = new ProcessBuilder(command).directory(elsewhere.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_") || name.startsWith("XDG_"));
         builder.environment().put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("KONTOR_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("KONTOR_JAVA_OPTS", ShortLivedJvm.LINE);
         builder.environment().putAll(variables);
         return builder;
     }

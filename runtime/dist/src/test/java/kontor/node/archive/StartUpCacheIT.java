@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import kontor.node.Patience;
+import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,7 +118,7 @@ class StartUpCacheIT {
                 .redirectOutput(log.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("KONTOR_"));
         builder.environment().put("KONTOR_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("KONTOR_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1");
+        builder.environment().put("KONTOR_JAVA_OPTS", "-Xmx512m " + ShortLivedJvm.LINE);
         nodes.add(new Node(builder.start(), log));
         return nodes.getLast();
     }

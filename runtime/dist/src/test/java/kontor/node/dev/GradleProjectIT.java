@@ -23,6 +23,7 @@ import kontor.node.Patience;
 import kontor.node.change.Operator;
 import kontor.node.change.Stage;
 import kontor.node.config.NodeConfig;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,9 +58,7 @@ class GradleProjectIT {
                 rules,
                 "\"Thank you\"",
                 "\"Call +\" + com.google.i18n.phonenumbers.PhoneNumberUtil.getInstance().getCountryCodeForRegion(\"CH\")");
-        Files.writeString(
-                project.resolve("gradle.properties"),
-                "org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off\n");
+        Files.writeString(project.resolve("gradle.properties"), "org.gradle.jvmargs=" + ShortLivedJvm.LINE + "\n");
     }
 
     @Test

@@ -11,11 +11,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
 /** A document's Java, compiled with the annotation processor as an author's build does it, and loaded. */
 final class Compiled {
+    /** Keeps the jars of the class path open, because listing them takes longer than compiling a document. */
+    private static final ThreadLocal<JavaFileManager> FILES = ThreadLocal.withInitial(
+            () -> ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
+
     private static final String INDEXES = "META-INF/services/kontor.sdk.words.Index";
 
     // Never closed: it has only a folder, and would also close the jars that the JVM has cached for other tests.
@@ -36,7 +41,7 @@ final class Compiled {
                 "-processor",
                 "kontor.vocabulary.VocabularyProcessor");
         var done = ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, problems, options, null, snippets.sources())
+                .getTask(null, FILES.get(), problems, options, null, snippets.sources())
                 .call();
         if (!done) {
             throw new AssertionError(problems.getDiagnostics().stream()

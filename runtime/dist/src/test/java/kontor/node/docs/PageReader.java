@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import kontor.node.Patience;
 import kontor.node.docs.Document.Block;
 import kontor.node.process.StartUpCache;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.FreePorts;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +33,8 @@ final class PageReader implements AutoCloseable {
     private static final Duration LOOKING = Patience.LONG;
 
     /** Maven and the JVM of its tests exit before the C2 compiler pays off. */
-    private static final String QUICK_START =
-            "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions"
-                    + " -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off"
-                    + " -XX:-BytecodeVerificationRemote -DargLine=-XX:TieredStopAtLevel=1";
+    private static final String QUICK_START = ShortLivedJvm.LINE + " -Xms256m -XX:+UnlockDiagnosticVMOptions"
+            + " -XX:-BytecodeVerificationRemote -DargLine=-XX:TieredStopAtLevel=1";
 
     private final Path folder;
     private final Map<String, String> variables = new HashMap<>();
@@ -139,7 +138,7 @@ final class PageReader implements AutoCloseable {
                 throw new AssertionError("%s:%d promises\n%s\nbut the second terminal says\n%s"
                         .formatted(page, promise.line(), promise.text(), terminal.said()));
             }
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
         }
     }
 
@@ -162,7 +161,7 @@ final class PageReader implements AutoCloseable {
             if (System.nanoTime() > until) {
                 throw unkept(block, promise, said);
             }
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
             said = shell.run("( " + here(block.text()).strip() + " ) || true");
         }
     }

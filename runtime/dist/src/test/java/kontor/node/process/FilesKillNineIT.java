@@ -4,8 +4,8 @@ import static kontor.node.change.Operator.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,10 +13,8 @@ import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -44,17 +42,24 @@ final class FilesKillNineIT {
                 .toList()));
     }
 
-    private static String hash(InputStream content) throws Exception {
-        try (var digesting = new DigestInputStream(content, MessageDigest.getInstance("SHA-256"))) {
-            digesting.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(digesting.getMessageDigest().digest());
+    private static void assertSameBytes(InputStream actual, InputStream expected) throws IOException {
+        try (actual;
+                expected) {
+            for (int i = 0; i < MEGABYTES; i++) {
+                assertThat(Arrays.mismatch(actual.readNBytes(1 << 20), expected.readNBytes(1 << 20)))
+                        .as("the first difference in megabyte %d", i)
+                        .isNegative();
+            }
+            assertThat(actual.readAllBytes()).isEqualTo(expected.readAllBytes());
         }
     }
 
     @Test
     void largeUploadsAreStreamedAndSurviveKillNineAndAnUnfinishedOneLeavesNothing() throws Exception {
         var flags = Stream.concat(
-                        NodeProcess.FLAGS.stream().filter(flag -> !flag.contains("Tiered")), Stream.of("-Xmx256m"))
+                        NodeProcess.FLAGS.stream()
+                                .filter(flag -> !flag.contains("Tiered") && !flag.contains("Threshold")),
+                        Stream.of("-Xmx256m"))
                 .toList();
         var spool = folder.resolve("data/files-spool");
         try (var node = NodeProcess.launch(folder, List.of(Studio.SOURCES.jar(folder)), Map.of(), flags);
@@ -83,7 +88,7 @@ final class FilesKillNineIT {
             assertThat(Studio.filesIn(folder.resolve("data/files"))).hasSize(UPLOADS + 1);
             for (int seed = 0; seed < UPLOADS; seed++) {
                 var download = node.url().resolve("/files/" + uploads.get(seed).get());
-                assertThat(hash(download.toURL().openStream())).isEqualTo(hash(content(seed)));
+                assertSameBytes(download.toURL().openStream(), content(seed));
             }
         }
     }

@@ -2,6 +2,7 @@ package kontor.node.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kontor.node.Patience;
 import kontor.node.access.Caller;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.FreePorts;
 
 /** The packaged node as a process: started on a folder and port, killed without warning, started again. */
@@ -28,16 +30,8 @@ final class NodeProcess implements AutoCloseable {
     /** The packaged node. */
     static final Path JAR = ROOT.resolve("runtime/node/target/kontor-node.jar");
 
-    /** These processes are gone before the JVM's second compiler has paid off. The sizes save full collections. */
-    static final List<String> FLAGS = List.of(
-            "-Xmx512m",
-            "-XX:MetaspaceSize=128m",
-            "-XX:ReservedCodeCacheSize=256m",
-            "-XX:+UseSerialGC",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UseTransparentHugePages",
-            "-Xlog:pagesize=off",
-            "-XX:TieredStopAtLevel=1");
+    static final List<String> FLAGS =
+            Stream.concat(Stream.of("-Xmx512m"), ShortLivedJvm.FLAGS.stream()).toList();
 
     private static final String LAUNCHERS_FLAGS = "@" + ROOT.resolve("runtime/dist/src/lib/java.options");
     private static final Duration START = Patience.LONG;
@@ -346,6 +340,10 @@ final class NodeProcess implements AutoCloseable {
     HttpResponse<String> send(HttpRequest request) throws IOException {
         try {
             return http.send(request, HttpResponse.BodyHandlers.ofString());
+        } catch (ConnectException e) {
+            // Dozens of clients that retry at once would cost as much as the start that they wait for.
+            LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
+            throw e;
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

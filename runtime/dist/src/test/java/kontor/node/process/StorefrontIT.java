@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kontor.node.Patience;
 import kontor.node.access.Caller;
+import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +36,7 @@ class StorefrontIT {
     private Path folder;
 
     private Process launch(NodeProcess node, String key) throws IOException {
-        var builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        var builder = ShortLivedJvm.process(
                 "-jar",
                 NodeProcess.ROOT
                         .resolve("business-examples/shop/client/target/storefront.jar")

@@ -86,7 +86,8 @@ final class Wire implements AutoCloseable {
     private void pump(Socket source, Socket sink, int from, boolean forth) throws IOException {
         var in = source.getInputStream();
         var out = sink.getOutputStream();
-        Thread.startVirtualThread(() -> {
+        // A virtual thread is woken through two others, for each packet.
+        Thread.ofPlatform().daemon().start(() -> {
             try {
                 copy(in, out, from, forth);
             } catch (IOException e) {

@@ -22,6 +22,7 @@ import kontor.node.Patience;
 import kontor.node.TestNode;
 import kontor.node.change.Operator;
 import kontor.pekko.PekkoNode;
+import kontor.seeds.ShortLivedJvm;
 
 /** A real node in a process of its own, whose clock jumps from each of its timers to the next. */
 final class MovedClockNode implements AutoCloseable {
@@ -37,10 +38,7 @@ final class MovedClockNode implements AutoCloseable {
     /** Starts a node with the examples and a yard, at a time. */
     MovedClockNode(Path folder, Path yard, Instant start) throws IOException {
         log = folder.resolve("node.log");
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
+        process = ShortLivedJvm.process(
                         "--add-opens=java.base/java.time=ALL-UNNAMED",
                         "-cp",
                         System.getProperty("java.class.path"),

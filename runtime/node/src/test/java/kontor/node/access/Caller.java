@@ -12,7 +12,6 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
@@ -94,12 +93,13 @@ public record Caller(String url, String key) {
 
     /** Waits until something holds. */
     public static void await(BooleanSupplier condition) {
-        long end = System.nanoTime() + TIMEOUT.toNanos();
+        long since = System.nanoTime();
+        long end = since + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError("it did not happen within " + TIMEOUT);
             }
-            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+            Patience.pause(since);
         }
     }
 }

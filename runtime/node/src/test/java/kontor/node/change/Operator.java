@@ -10,10 +10,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kontor.kernel.model.Json;
@@ -123,13 +121,14 @@ public record Operator(String url) {
     }
 
     public static <T> T await(Supplier<T> look, Predicate<T> isThere) {
-        long until = System.nanoTime() + Patience.USUAL.toNanos();
+        long since = System.nanoTime();
+        long until = since + Patience.USUAL.toNanos();
         for (var seen = look.get(); ; seen = look.get()) {
             if (isThere.test(seen)) {
                 return seen;
             }
             assertThat(System.nanoTime()).as("the time to get past %s", seen).isLessThan(until);
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+            Patience.pause(since);
         }
     }
 }

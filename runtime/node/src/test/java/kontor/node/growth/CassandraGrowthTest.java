@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterAll;
@@ -12,9 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 class CassandraGrowthTest extends GrowthContract {
     private static final String KEYSPACE = "growth";
 
-    private final Process counter = new ProcessBuilder(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
+    private final Process counter = ShortLivedJvm.process(
                     "-cp",
                     "target/test-classes",
                     CassandraRows.class.getName(),

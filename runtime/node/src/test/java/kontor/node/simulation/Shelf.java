@@ -2,11 +2,13 @@ package kontor.node.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import kontor.kernel.lint.BusinessCode;
 import kontor.kernel.model.Deployment;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Shelf(Catalog catalog, Map<String, BusinessCode> codes, Timeline timeline) {
     static final Shelf EMPTY = new Shelf(Catalog.EMPTY, Map.of(), new Timeline(Site.START, List.of()));
+
+    /** A node, too, computes the manifest of a release once. */
+    private static final Map<BusinessCode, Manifest> MANIFESTS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final List<Catalog.Jar> JARS = List.of(new Catalog.Jar("club.jar", "", 0, 0));
 
@@ -56,7 +61,7 @@ record Shelf(Catalog catalog, Map<String, BusinessCode> codes, Timeline timeline
     }
 
     private Manifest manifest(String id) {
-        return Manifest.of(code(id));
+        return MANIFESTS.computeIfAbsent(code(id), Manifest::of);
     }
 
     /** Returns the inventory of a store, with these releases in it. */

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.seeds.SeededTest;
+import kontor.seeds.ShortLivedJvm;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -46,12 +46,10 @@ final class CassandraKillTest {
     }
 
     private void kill(long seed, int lines) throws IOException, InterruptedException {
-        var process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        var process = ShortLivedJvm.process(
                         "--sun-misc-unsafe-memory-access=allow",
                         "--enable-native-access=ALL-UNNAMED",
                         "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
                         "-Dlogback.configurationFile=logback-silent.xml",
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import kontor.seeds.SeededTest;
+import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -70,13 +71,10 @@ final class DiskFaultsTest {
     /** Returns a line for each trial: the call that has failed, its file and thread, and the outcome. */
     private List<String> sweep(String workload, long seed) throws Exception {
         var output = folder.resolve("output");
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        var builder = ShortLivedJvm.process(
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",
                         "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
                         "-Dlogback.configurationFile=disk/logback-off.xml",
                         "-cp",
                         System.getProperty("java.class.path"),

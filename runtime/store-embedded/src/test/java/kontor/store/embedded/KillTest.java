@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import kontor.kernel.entity.EntityState;
 import kontor.seeds.SeededTest;
+import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,12 +41,9 @@ final class KillTest {
     }
 
     private void kill(Path folder, long seed, int lines) throws IOException, InterruptedException {
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var process = new ProcessBuilder(
-                        java,
+        var process = ShortLivedJvm.process(
                         "--enable-native-access=ALL-UNNAMED",
                         "-Xmx256m",
-                        "-XX:TieredStopAtLevel=1",
                         "-Dlogback.configurationFile=logback-silent.xml",
                         "-cp",
                         System.getProperty("java.class.path"),
