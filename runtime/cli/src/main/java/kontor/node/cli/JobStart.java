@@ -24,6 +24,7 @@ final class JobStart {
 
     /** Returns the exit code. */
     int run(NodeCommand command, NodeClient client, ApiPath request) {
+        command.out().flush();
         if (!consent.isGiven()) {
             return consent.withheld(command);
         }

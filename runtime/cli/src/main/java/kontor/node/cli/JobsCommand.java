@@ -6,6 +6,7 @@ import java.time.Instant;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
 import kontor.node.cli.client.NodeClient;
+import kontor.node.cli.client.NodeUnreachableException;
 import kontor.node.cli.client.Paging;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Text;
@@ -86,7 +87,7 @@ final class JobsCommand extends NodeCommand {
         while (waits && !job.hasNonNull("endedAt")) {
             progress.update(progress(job));
             NodeClient.pause(POLL);
-            job = client.get(ApiPath.of("jobs", id));
+            job = readAgain(client, id);
         }
         progress.clear();
         command.out().println(command.json() ? Json.text(job) : "job " + id + ": " + progress(job));
@@ -100,5 +101,16 @@ final class JobsCommand extends NodeCommand {
                                                 ? Json.text(item)
                                                 : "  " + Text.of(item, "run") + ": " + Text.of(item, "reason"))));
         return waits && (job.hasNonNull("reason") || job.path("skipped").asLong() > 0) ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    private static JsonNode readAgain(NodeClient client, String id) {
+        try {
+            return client.get(ApiPath.of("jobs", id));
+        } catch (NodeUnreachableException e) {
+            throw new NodeUnreachableException(
+                    "the node has stopped answering, and the job continues on another node or after the restart; follow it there with ./kontor jobs "
+                            + id + " --follow",
+                    e);
+        }
     }
 }

@@ -38,7 +38,7 @@ final class RestoreWarning {
         access();
         work();
         lines.add(
-                "deleted entities are back; if the key folder is a copy too, so are erased persons: forget them again");
+                "purged and deleted entities are back: repeat the purges; if the key folder is a copy too, so are erased persons: forget them again");
         lines.add("versions, ETags and the business's own counters repeat; a message that is sent again counts as new");
         return lines.stream().map(line -> Code.RESTORED + " " + line).toList();
     }
