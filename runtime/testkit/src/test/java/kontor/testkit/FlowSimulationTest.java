@@ -26,6 +26,7 @@ import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
@@ -198,7 +199,7 @@ class FlowSimulationTest {
             paused = !paused;
             boolean ofRules = random.nextBoolean();
             node.setPaused(paused && !ofRules);
-            MODEL.rules().forEach(rule -> node.setPaused(rule.name(), paused && ofRules, null));
+            node.setPaused(MODEL.rules().stream().map(RuleModel::name).toList(), paused && ofRules, null);
             if (paused) {
                 node.crash();
             }

@@ -22,6 +22,7 @@ import kontor.kernel.message.Message;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
@@ -162,7 +163,7 @@ final class Simulation implements Witness {
         paused = next;
         boolean ofRules = random.nextBoolean();
         node.setPaused(next && !ofRules);
-        model.rules().forEach(rule -> node.setPaused(rule.name(), next && ofRules, null));
+        node.setPaused(model.rules().stream().map(RuleModel::name).toList(), next && ofRules, null);
         still = next && !ofRules && random.nextBoolean();
         if (still) {
             node.crash();

@@ -226,8 +226,16 @@ public final class VirtualNode {
     /** Pauses or resumes one rule. A rate spaces out the runs that were held. */
     @ApiStatus.Internal
     public void setPaused(String rule, boolean next, @Nullable Integer rate) {
-        context.pauses =
-                context.pauses.after(context.model.firstNameOf(rule), new ScheduleChange(next, null, now()), rate);
+        setPaused(List.of(rule), next, rate);
+    }
+
+    /** The same for several rules with one nudge, because a shard takes each nudge for a second that has passed. */
+    @ApiStatus.Internal
+    public void setPaused(List<String> rules, boolean next, @Nullable Integer rate) {
+        for (var rule : rules) {
+            context.pauses =
+                    context.pauses.after(context.model.firstNameOf(rule), new ScheduleChange(next, null, now()), rate);
+        }
         shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
     }
 
