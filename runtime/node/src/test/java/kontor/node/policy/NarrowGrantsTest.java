@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kontor.node.access.Caller;
@@ -68,6 +69,17 @@ class NarrowGrantsTest {
 
     private static void patch(String path, String body) {
         assertThat(site.root().send("PATCH", "/db/" + path, body).status()).isEqualTo(200);
+    }
+
+    /** Repeats requests with a later deadline until they have met it, because a busy machine can miss any fixed one. */
+    private static <T> T beforeDeadline(Function<Instant, T> requests) {
+        for (long seconds = 3; ; seconds *= 2) {
+            var deadline = Instant.now().plusSeconds(seconds);
+            var result = requests.apply(deadline);
+            if (Instant.now().isBefore(deadline.minusSeconds(1))) {
+                return result;
+            }
+        }
     }
 
     private static String rebate(String holder) {
@@ -151,19 +163,25 @@ class NarrowGrantsTest {
     @Test
     void neitherADraftBeforeTheStartNorALinkAfterTheEndIsGranted() {
         var file = site.root().post("/files?name=a.json", "{}").at("/id");
-        site.create(
-                "Lesson",
-                "{'id':'l','text':'draft','video':'%s','starts':'%s','ends':'2999-01-01T00:00:00Z'}"
-                        .formatted(file, Instant.now().plusSeconds(3)));
-        patch("Lesson/l", "{'text':'final'}");
-        Caller.await(() -> member.get("/db/Lesson/l").status() == 200);
-        assertThat(member.get("/db/Lesson/l/history").text()
-                        + member.get("/db/Lesson/l?version=1").text())
+        var lesson = beforeDeadline(starts -> {
+            var id = fresh("lesson");
+            site.create(
+                    "Lesson",
+                    "{'id':'%s','text':'draft','video':'%s','starts':'%s','ends':'2999-01-01T00:00:00Z'}"
+                            .formatted(id, file, starts));
+            patch("Lesson/" + id, "{'text':'final'}");
+            return "Lesson/" + id;
+        });
+        Caller.await(() -> member.get("/db/" + lesson).status() == 200);
+        assertThat(member.get("/db/" + lesson + "/history").text()
+                        + member.get("/db/" + lesson + "?version=1").text())
                 .contains("final")
                 .doesNotContain("draft");
 
-        patch("Lesson/l", "{'ends':'%s'}".formatted(Instant.now().plusSeconds(5)));
-        var link = member.post("/files/" + file + "/links", "");
+        var link = beforeDeadline(ends -> {
+            patch(lesson, "{'ends':'%s'}".formatted(ends));
+            return member.post("/files/" + file + "/links", "");
+        });
         assertThat(link.status()).isEqualTo(201);
         Caller.await(() ->
                 site.anyone().get(URI.create(link.at("/url")).getRawPath()).status() != 200);
