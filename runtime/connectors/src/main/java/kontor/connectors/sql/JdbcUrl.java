@@ -29,6 +29,9 @@ public final class JdbcUrl {
             BEFORE_HOST,
             pattern("jdbc:oracle:\\w+:[^/@]*/(?<value>\"[^\"]*\"|[^@]+)@"));
 
+    private static final Pattern IN_MEMORY =
+            pattern(":h2:(nio)?mem(fs|lzf)?:|:sqlite:($|\\?)|:memory:|[?&]mode=memory");
+
     private final String text;
 
     public JdbcUrl(String text) {
@@ -41,6 +44,11 @@ public final class JdbcUrl {
 
     Dialect dialect() {
         return Dialect.of(text);
+    }
+
+    /** Whether the database has no file, and so ends with its connections. */
+    public boolean isInMemory() {
+        return isInProcess() && IN_MEMORY.matcher(text).find();
     }
 
     boolean isEmbeddedH2() {

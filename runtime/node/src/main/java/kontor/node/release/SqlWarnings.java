@@ -16,6 +16,11 @@ final class SqlWarnings {
 
     static void log(Collection<SqlSettings> sources, ClassLoader release, Secrets secrets) {
         for (var source : sources) {
+            if (source.url().isInMemory()) {
+                LOG.warn(
+                        "kontor.sql.{}.url names a database in memory, which loses its rows at a restart or a deployment; name a file or a server to keep them",
+                        source.name());
+            }
             Thread.startVirtualThread(() -> {
                 try {
                     var probe = new SqlProbe(source, release, secrets);
