@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Deployment;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
+import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
 import kontor.kernel.port.Store;
 import kontor.sdk.Business;
@@ -131,7 +133,10 @@ final class BankSimulation {
 
     private void pause(int kind) {
         node.setPaused(kind == 1);
-        FIRST.rules().forEach(rule -> node.setPaused(rule.name(), kind == 2 && random.nextBoolean(), null));
+        FIRST.rules().stream()
+                .map(RuleModel::name)
+                .collect(Collectors.partitioningBy(_ -> kind == 2 && random.nextBoolean()))
+                .forEach((isPaused, rules) -> node.setPaused(rules, isPaused, null));
     }
 
     /** Submits many requests at once, and lets no time pass: a deadlock would end only by a timeout. */

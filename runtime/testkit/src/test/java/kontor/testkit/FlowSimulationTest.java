@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Admission;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
@@ -132,7 +133,9 @@ class FlowSimulationTest {
         private final Set<String> executing = new HashSet<>();
         private final Set<String> begun = new HashSet<>();
         private final List<Instant> throttledStarts = new ArrayList<>();
-        /** For each retry after KON-5302, which allows a batch to repeat a write, the numbers of its messages. */
+        /** The numbers that a batch has written without recording the step, by the keys of their writes. */
+        private final Map<StepKey, Long> unrecorded = new HashMap<>();
+        /** Those of them that an operator has allowed to repeat, with a retry after KON-5302. */
         private final List<Long> mayRepeat = new ArrayList<>();
 
         private boolean paused;
@@ -237,6 +240,15 @@ class FlowSimulationTest {
 
         @Override
         public void wrote(Write write, Instant at) {
+            for (var stored : Write.entitiesOf(write)) {
+                if (stored.id().equals("batches")) {
+                    unrecorded.put(
+                            stored.event().key(),
+                            Json.as(Json.of(stored.after().state()), Tally.class)
+                                    .seen()
+                                    .getLast());
+                }
+            }
             if (write instanceof ShardRecord record) {
                 for (var event : record.events()) {
                     if (event instanceof ShardEvent.Accepted accepted) {
@@ -244,7 +256,7 @@ class FlowSimulationTest {
                     } else if (event instanceof ShardEvent.Moved(var run)) {
                         runs.put(run.id(), run);
                     } else if (event instanceof ShardEvent.Stepped stepped) {
-                        stepped.steps().forEach(this::noteConsent);
+                        stepped.steps().forEach(step -> recorded(stepped.run(), step));
                     }
                 }
                 // Each attempt begins with a call, so some record ends while it executes.
@@ -253,11 +265,15 @@ class FlowSimulationTest {
             }
         }
 
-        private void noteConsent(StepRecord step) {
+        private void recorded(String run, StepRecord step) {
+            unrecorded.remove(new StepKey(run, step.index(), step.hash()));
             if (Lineup.of(step).repeats()) {
-                BatchSteps.membersOf(List.of(step))
-                        .forEach(member ->
-                                mayRepeat.add(hits.get(member.message()).number()));
+                for (var member : BatchSteps.membersOf(List.of(step))) {
+                    long number = hits.get(member.message()).number();
+                    if (unrecorded.values().remove(number)) {
+                        mayRepeat.add(number);
+                    }
+                }
             }
         }
 
