@@ -3,12 +3,15 @@ package kontor.node.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.node.access.Caller;
 import kontor.node.access.Caller.Answer;
 import kontor.node.change.Operator;
+import kontor.node.config.NodeConfig;
+import kontor.node.restore.Restoration;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -31,6 +34,15 @@ public final class CommandLines {
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
         return new Printed(exit, out.toString(), err.toString());
+    }
+
+    /** Backs a cluster up, as the command does with this configuration, and returns whether the backup is complete. */
+    public static boolean backUp(NodeConfig cluster, Path destination) {
+        var place = Restoration.place(destination.toString(), cluster).orElseThrow();
+        return new ArchiveBackup(cluster, place, false, new PrintWriter(Writer.nullWriter()))
+                .make(true)
+                .parts()
+                .isComplete();
     }
 
     /** Checks a jar against the operator's node. */

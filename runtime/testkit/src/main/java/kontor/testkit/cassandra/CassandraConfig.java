@@ -61,7 +61,8 @@ final class CassandraConfig {
                   class_name: TrieMemtable
                 default:
                   inherits: trie
-            memtable_allocation_type: offheap_objects
+            # Each schema change reads the whole schema, which would have to be copied to the heap first.
+            memtable_allocation_type: heap_buffers
             sstable:
               selected_format: bti
             default_secondary_index: sai
