@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Parallel;
 import kontor.kernel.entity.HistoryCheckpoint;
-import kontor.kernel.model.Meaning;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
@@ -95,7 +94,7 @@ record NodePurges(NodeParts parts, PekkoNode pekko, NodeEntry entry, Runnable ch
 
     @Override
     public void deleteDerived(NounModel noun, String id, long version) {
-        if (Meaning.any(noun) && version > 0) {
+        if (version > 0) {
             parts.store().deleteVector(noun.name(), id, version);
         }
         if (version >= HistoryCheckpoint.INTERVAL) {

@@ -4,6 +4,8 @@ import static kontor.node.cli.CommandLines.kontor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,9 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters;
 import kontor.kernel.purge.RetentionPeriods;
 import kontor.node.OpenStore;
+import kontor.node.cli.CommandLines;
+import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
 import org.junit.jupiter.api.Tag;
@@ -135,6 +140,55 @@ class IncidentTest {
             }
             offboard(bank);
             expire(first);
+            purgeThroughABackupAndATakeover(first, second);
+        }
+    }
+
+    private void purgeThroughABackupAndATakeover(Stage stays, Stage leaves) {
+        var bank = stays.operator();
+        IntStream.range(0, 30).forEach(i -> bank.write("POST", "/db/Loan/n" + i, "{'tenant':'new'}"));
+        var rows = bank.count("Loan", "{}");
+        var job = "/jobs/"
+                + leaves.operator()
+                        .write("POST", "/purge/Loan?all=true&rate=2", "")
+                        .path("id")
+                        .asText();
+        Operator.await(() -> bank.count("Loan", "{}"), left -> left < rows);
+
+        var backup = folder.resolve("backup");
+        assertThat(CommandLines.backUp(stays.node().config(), backup)).isTrue();
+        leaves.node().close();
+
+        assertThat(Operator.await(() -> bank.get(job), one -> one.hasNonNull("endedAt"))
+                        .path("done")
+                        .asLong())
+                .isEqualTo(rows);
+        assertThat(bank.count("Loan", "{}")).isZero();
+        var verified = kontor("backup", "--verify", "--from", backup.toString());
+        assertThat(verified.exit()).as(verified.out() + verified.err()).isZero();
+    }
+
+    @Test
+    void aPurgeDeletesTheVectorOfAFieldThatIsNoLongerSearchable() throws Exception {
+        try (var stage = new Stage(folder, BANK.edit("@Personal", "@Searchable @Personal"), SMALL)) {
+            stage.operator().write("POST", "/db/Loan/a", "{'tenant':'bikes','name':'Ada'}");
+            Operator.await(() -> hasVector(stage), Boolean::booleanValue);
+            stage.deploy(BANK);
+
+            succeeds(stage.operator(), "purge Loan --all --yes");
+
+            assertThat(hasVector(stage)).isFalse();
+        }
+    }
+
+    private boolean hasVector(Stage stage) {
+        var config = stage.node().config();
+        try (var store = config.store().forReading(config.site(), Files.createTempDirectory(folder, "copy"))) {
+            var all = new PlainJournal.Bounds(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
+            return Futures.await(store.plain().load(JournalName.VECTOR.of("Loan|a"), all))
+                    .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -22,6 +22,7 @@ import kontor.kernel.file.FileIds;
 import kontor.kernel.message.Cause;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Meaning;
+import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunHost;
 import kontor.sdk.KontorException;
@@ -76,7 +77,6 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
         var entity = rows.read(id);
         if (Tombstone.is(entity)) {
             if (mayVanish(id, entity) && !mayBeRepeated(id)) {
-                host.deleteDerived(rows.noun(), id, entity.version());
                 replace(id, entity, Tombstone.NONE, null);
             }
             return false;
@@ -138,14 +138,20 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
         var noun = rows.noun();
         boolean leavesNothing = Tombstone.is(entity)
                 || !(UniqueValues.any(noun) || Meaning.any(noun) || entity.version() >= HistoryCheckpoint.INTERVAL);
-        // Cassandra orders vectors by their versions, and deleting a row does not reset that order for high ones.
-        boolean ordersVectors =
-                !host.store().indexesSubjects() && Meaning.any(noun) && entity.version() > MOST_VERSIONS_OF_VECTORS;
+
         return leavesNothing
-                && !ordersVectors
+                && !vectorOutlastsRow(host.store(), entity.version())
                 && age(entity).compareTo(SETTLED) > 0
                 && !hasMessages(id, entity)
                 && !mayHaveMessagesOfRemovedTriggers(id, entity);
+    }
+
+    /**
+     * Whether the vector of this version stays when its row is deleted, as on Cassandra, which orders vectors by their
+     * versions. Any noun may have one from an earlier release.
+     */
+    public static boolean vectorOutlastsRow(Store store, long version) {
+        return !store.indexesSubjects() && version > MOST_VERSIONS_OF_VECTORS;
     }
 
     private Duration age(EntityState entity) {
@@ -182,6 +188,10 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
 
     /** Returns false if the entity was written meanwhile. */
     private boolean replace(String id, EntityState entity, Tombstone leaves, @Nullable String by) {
+        if (leaves == Tombstone.NONE) {
+            // Afterwards the id may belong to a new entity.
+            host.deleteDerived(rows.noun(), id, entity.version());
+        }
         var command = new EntityCommand.Purge(leaves, entity.version(), Objects.requireNonNull(entity.updatedAt()));
         var answer = host.ask(new RunHost.EntityRequest(
                 rows.noun(),

@@ -30,6 +30,7 @@ import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Write;
+import kontor.kernel.purge.RowPurge;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
@@ -458,11 +459,12 @@ public final class PersonalStore extends ForwardingStore {
 
     // --- vectors
 
-    /** Deletes the embedding of a purged entity, where it has not gone with its row. Blocks. */
+    /** Deletes the embedding of a purged entity, where it has not gone with its row. The noun need not be searchable any more. Blocks. */
     public void deleteVector(String noun, String id, long version) {
-        if (vectorsOf(noun) instanceof PersonalVectors vectors) {
-            vectors.deleteUpTo(id, version);
-        } else {
+        if (rowsOf(noun) instanceof PersonalRows rows) {
+            new PersonalVectors(inner, rows, seals()).deleteUpTo(id, version);
+        }
+        if (RowPurge.vectorOutlastsRow(inner, version)) {
             await(inner.embed(noun, id, version, new float[] {0}));
         }
     }

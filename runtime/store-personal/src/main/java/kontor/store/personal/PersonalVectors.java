@@ -59,7 +59,11 @@ final class PersonalVectors {
     }
 
     void deleteUpTo(String id, long version) {
-        await(store.plain().deleteSnapshots(actor(id), new PlainJournal.Bounds(0, version, 0, Long.MAX_VALUE)));
+        var bounds = new PlainJournal.Bounds(0, version, 0, Long.MAX_VALUE);
+        // Most entities have none, and a read is cheaper than a durable write.
+        if (await(store.plain().load(actor(id), bounds)).isPresent()) {
+            await(store.plain().deleteSnapshots(actor(id), bounds));
+        }
     }
 
     void embed(String id, long version, float[] vector, EntitySealer entities) {
