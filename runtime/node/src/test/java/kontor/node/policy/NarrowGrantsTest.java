@@ -162,9 +162,12 @@ class NarrowGrantsTest {
 
     @Test
     void neitherADraftBeforeTheStartNorALinkAfterTheEndIsGranted() {
-        var file = site.root().post("/files?name=a.json", "{}").at("/id");
+
         var lesson = beforeDeadline(starts -> {
             var id = fresh("lesson");
+            var file = site.root()
+                    .post("/files?name=a.json", "{'of':'%s'}".formatted(id))
+                    .at("/id");
             site.create(
                     "Lesson",
                     "{'id':'%s','text':'draft','video':'%s','starts':'%s','ends':'2999-01-01T00:00:00Z'}"
@@ -178,6 +181,7 @@ class NarrowGrantsTest {
                 .contains("final")
                 .doesNotContain("draft");
 
+        var file = site.root().get("/db/" + lesson).at("/state/video");
         var link = beforeDeadline(ends -> {
             patch(lesson, "{'ends':'%s'}".formatted(ends));
             return member.post("/files/" + file + "/links", "");
