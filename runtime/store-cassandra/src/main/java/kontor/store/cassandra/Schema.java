@@ -17,6 +17,7 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.cassandra.cql.Cql;
 import kontor.store.cassandra.cql.Sessions;
+import kontor.store.cassandra.entity.EntityPlans;
 import kontor.store.cassandra.entity.EntityTables;
 import kontor.store.cassandra.entity.UniqueTable;
 import kontor.store.cassandra.log.CassandraLog;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the keyspace and its tables once, and checks them whenever a store is opened. */
 final class Schema {
-    /** The format of the tables. A store in a newer format is not opened. */
+    /** The format of a new store. */
     static final int FORMAT = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
@@ -119,11 +120,11 @@ final class Schema {
     private static void check(CassandraSettings settings, Map<String, String> meta, int shards) {
         var where = "the keyspace '" + settings.keyspace() + "'";
         int format = Integer.parseInt(meta.getOrDefault("format", "0"));
-        if (format > FORMAT) {
+        if (format > EntityPlans.FORMAT_WITH_PURGES) {
             throw new KontorException(
                     Code.NEWER_FORMAT,
-                    where + " is in format " + format + "; this version reads formats up to " + FORMAT
-                            + ". Run the version that wrote it, or a newer one");
+                    where + " is in format " + format + "; this version reads formats up to "
+                            + EntityPlans.FORMAT_WITH_PURGES + ". Run the version that wrote it, or a newer one");
         }
         int stored = Integer.parseInt(meta.getOrDefault("shards", "0"));
         if (stored != shards) {

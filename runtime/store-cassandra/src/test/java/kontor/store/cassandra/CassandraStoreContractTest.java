@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.port.Futures;
 import kontor.store.contract.SharedStoreContract;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.cassandra.CassandraServer;
+import kontor.testkit.contract.ArchiveContract;
 import kontor.testkit.contract.StoreFixtures;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
@@ -49,5 +52,26 @@ final class CassandraStoreContractTest extends SharedStoreContract {
     @Override
     protected int samples(int usual) {
         return "long".equals(System.getProperty("kontor.chaos")) ? usual : usual / 5;
+    }
+
+    @Test
+    void theFirstPurgeRaisesTheFormatSoThatEarlierVersionsRefuseTheStore() {
+        try (var store = empty(List.of(StoreFixtures.THING), StoreFixtures.SHARDS)) {
+            session.execute("UPDATE k_meta SET value = '1' WHERE name = 'format' IF EXISTS");
+            var row = StoreFixtures.created("x", "{'id':'x'}", 1);
+            Futures.await(store.write(row));
+            assertThat(format()).isEqualTo("1");
+
+            Futures.await(store.write(ArchiveContract.purged(row, Tombstone.BARRING)));
+        }
+
+        assertThat(format()).isEqualTo("2");
+        Schema.open(Keyspace.settings(), StoreFixtures.SHARDS).close();
+    }
+
+    private String format() {
+        return session.execute("SELECT value FROM k_meta WHERE name = 'format'")
+                .one()
+                .getString(0);
     }
 }

@@ -13,6 +13,7 @@ final class EntityChanges {
             + " change text, cause text, run text, request text, hash text");
     private final Unnest deleted = new Unnest("noun int, id text");
     private final Unnest purged = new Unnest("noun int, id text");
+    private final Unnest formats = new Unnest("format int");
     private final Map<Integer, OfTable> tables = new TreeMap<>();
 
     private record OfTable(NounTable table, Map<String, RowChange> rows, Unnest purged) {}
@@ -22,6 +23,7 @@ final class EntityChanges {
         var own = tables.computeIfAbsent(
                 table.number(), _ -> new OfTable(table, new TreeMap<>(), new Unnest("id text, version bigint")));
         if (Tombstone.of(event) instanceof Tombstone left) {
+            formats.add(Tables.FORMAT_WITH_PURGES);
             // An update would leave the values in the columns of earlier releases.
             if (stored.before().version() > 0) {
                 own.purged().add(stored.id(), stored.before().version());
@@ -73,5 +75,6 @@ final class EntityChanges {
         }
         changes.add("INSERT INTO {schema}.event SELECT * FROM ", events, "");
         changes.add("DELETE FROM {schema}.vector v USING ", deleted, " WHERE v.noun = u.noun AND v.id = u.id");
+        changes.add("UPDATE {schema}.store s SET format = u.format FROM ", formats, " WHERE s.format < u.format");
     }
 }

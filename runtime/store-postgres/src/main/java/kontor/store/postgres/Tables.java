@@ -13,6 +13,9 @@ final class Tables {
     /** The version of the tables' layout and of what they hold. */
     static final int FORMAT = 2;
 
+    /** The same tables after the first purge. Versions up to 0.3.0 must refuse them, because a retried step would bring a row back. */
+    static final int FORMAT_WITH_PURGES = 3;
+
     // For a small table whose rows come and go or change all the time. Truncating it would stop the writers for a
     // moment.
     private static final String CHURNS =
@@ -216,11 +219,11 @@ final class Tables {
 
     private static Marker fitting(Session session, PostgresSettings settings, int shards) throws SQLException {
         var marker = read(session);
-        if (marker.format() > FORMAT) {
+        if (marker.format() > FORMAT_WITH_PURGES) {
             throw new KontorException(
                     Code.NEWER_FORMAT,
                     settings.place() + " is in format " + marker.format() + "; this version reads formats up to "
-                            + FORMAT + ". Run the version that wrote it, or a newer one");
+                            + FORMAT_WITH_PURGES + ". Run the version that wrote it, or a newer one");
         }
         if (marker.shards() != shards) {
             throw new KontorException(

@@ -130,9 +130,9 @@ final class OpeningTest {
         PostgresStore.open(settings, List.of(), 2, Meters.NONE).close();
         assertRefused(settings, "KON-3002", "made with 2 shards");
 
-        Schemas.query(settings, "UPDATE {schema}.store SET format = 3");
+        Schemas.query(settings, "UPDATE {schema}.store SET format = 4");
 
-        assertRefused(settings, "KON-3003", "format 3");
+        assertRefused(settings, "KON-3003", "format 4");
     }
 
     @Test

@@ -215,7 +215,7 @@ public interface ArchiveContract extends StoreUnderTest {
         });
     }
 
-    private static Stored purged(Stored last, Tombstone leaves) {
+    static Stored purged(Stored last, Tombstone leaves) {
         var purge = new EntityCommand.Purge(
                 leaves, last.event().version(), last.event().time());
         return StoreFixtures.stored(THING, last.id(), last.after(), purge, 5_000);

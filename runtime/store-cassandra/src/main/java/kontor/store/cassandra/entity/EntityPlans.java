@@ -28,6 +28,9 @@ public final class EntityPlans {
     /** The number of versions that a shard caches between batches: 65,536 on a node that owns all 128 shards. */
     public static final int MAX_CACHED = 512;
 
+    /** A store's format after the first purge. Versions up to 0.3.0 must refuse it, because a retried step would bring a row back. */
+    public static final int FORMAT_WITH_PURGES = 2;
+
     private static final int CONCURRENCY = 64;
 
     private final int shard;
@@ -35,6 +38,7 @@ public final class EntityPlans {
     private final NounTables nouns;
     private final LinkedHashMap<Key, Long> versions = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, Long> counts = new HashMap<>();
+    private boolean hasRaisedFormat;
 
     private record Key(String noun, String id) {}
 
@@ -110,6 +114,13 @@ public final class EntityPlans {
             }
             changes.add(EventTable.insert(key.noun(), stored.id(), event));
         } else {
+            if (!hasRaisedFormat) {
+                hasRaisedFormat = true;
+                changes.add(CqlChange.insert(
+                        "k_meta",
+                        List.of(CqlChange.cell("name", "format")),
+                        List.of(CqlChange.cell("value", Integer.toString(FORMAT_WITH_PURGES)))));
+            }
             changes.addAll(purge(table, stored));
         }
         int more = (stored.after().exists() ? 1 : 0) - (stored.before().exists() ? 1 : 0);
