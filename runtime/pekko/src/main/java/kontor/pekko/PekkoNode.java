@@ -344,6 +344,10 @@ public final class PekkoNode implements AutoCloseable {
         return system;
     }
 
+    NodeContext context() {
+        return context;
+    }
+
     /** Sends a request that belongs to no run to its entity. It is answered when it is durable. */
     @ApiStatus.Internal
     public CompletionStage<RunHost.EntityAnswer> ask(RunHost.EntityRequest request) {
