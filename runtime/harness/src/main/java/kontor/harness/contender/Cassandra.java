@@ -18,12 +18,7 @@ import kontor.testkit.cassandra.CassandraServer;
 /** One Cassandra, and clusters of Kontor on it, each in a keyspace of its own. */
 public final class Cassandra implements StoreServer {
     // The tests' own settings are made for a short life.
-    private static final List<String> FLAGS = List.of(
-            "-Xms2g",
-            "-Xmx2g",
-            "-XX:TieredStopAtLevel=4",
-            "-Dcassandra.config.allow_system_properties=true",
-            "-Dcassandra.settings.memtable_allocation_type=offheap_objects");
+    private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:TieredStopAtLevel=4");
     private static final Pattern VERSION = Pattern.compile("cassandra-all-([\\d.]+)\\.jar");
 
     private final CassandraServer server;

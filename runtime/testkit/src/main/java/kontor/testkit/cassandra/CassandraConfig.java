@@ -61,8 +61,7 @@ final class CassandraConfig {
                   class_name: TrieMemtable
                 default:
                   inherits: trie
-            # Each schema change reads the whole schema, which would have to be copied to the heap first.
-            memtable_allocation_type: heap_buffers
+            memtable_allocation_type: offheap_objects
             sstable:
               selected_format: bti
             default_secondary_index: sai
@@ -154,7 +153,7 @@ final class CassandraConfig {
         OPENS.forEach(name -> options.addAll(List.of("--add-opens", name + "=ALL-UNNAMED")));
         options.addAll(List.of(
                 "-Xms512m",
-                "-Xmx512m",
+                "-Xmx1g",
                 "-XX:MetaspaceSize=128m",
                 "-XX:ReservedCodeCacheSize=256m",
                 "-XX:+UseSerialGC",
