@@ -35,8 +35,14 @@ final class LocalCluster implements AutoCloseable {
         // These nodes leave in good order. One that a busy machine holds up must not count as dead.
         System.setProperty(
                 "pekko.cluster.failure-detector.acceptable-heartbeat-pause", FaultyNode.TIMEOUT.toSeconds() + "s");
-        // By default Pekko begins to compress actor references after a minute, which no test would reach.
-        System.setProperty("pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval", "500 ms");
+        compressOften(true);
+    }
+
+    /** By default Pekko begins to compress actor references after a minute, which no test would reach. Applies to all later nodes. */
+    static void compressOften(boolean often) {
+        System.setProperty(
+                "pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval",
+                often ? "500 ms" : "1 minute");
         ConfigFactory.invalidateCaches();
     }
 

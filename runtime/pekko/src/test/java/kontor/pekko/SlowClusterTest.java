@@ -10,18 +10,33 @@ import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.port.Gateway.Admitted;
 import kontor.testkit.FreePorts;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two nodes, a store that takes its time, and bursts. */
 @Tag("slow")
+@Isolated
 class SlowClusterTest {
     private static final List<String> CUPS = FaultyNode.cups(40);
 
     private final LocalCluster cluster = new LocalCluster();
     private final int port = FreePorts.one();
     private final PekkoNode staying = cluster.start(port, port);
+
+    /** Pekko drops a message that has waited for four new compression tables, which a burst would do within two seconds. */
+    @BeforeAll
+    static void compressAsInProduction() {
+        LocalCluster.compressOften(false);
+    }
+
+    @AfterAll
+    static void compressOftenAgain() {
+        LocalCluster.compressOften(true);
+    }
 
     @AfterEach
     void close() {
