@@ -12,7 +12,6 @@ import java.util.Map;
 import kontor.kernel.flow.TransactionRow;
 import kontor.kernel.model.Json;
 import kontor.node.change.Operator;
-import kontor.node.cli.CommandLines;
 import kontor.node.config.NodeConfig;
 import kontor.node.history.Bank;
 import kontor.node.history.Nodes;
@@ -28,18 +27,8 @@ record BankStore(Path folder, Map<String, String> environment, List<Path> busine
     /** Backs the store up under a name, which ends in {@code .db} if the store is embedded. */
     Path backUp(String name) throws IOException {
         var backup = folder.resolve(name);
-        if (config().store().shared()) {
-            // A new JVM takes long to start beside a busy cluster. ClusterBackups runs the command itself.
-            assertThat(CommandLines.backUp(config(), backup)).isTrue();
-        } else {
-            NodeProcess.command(folder, environment, List.of("backup", backup.toString(), "--data", data().toString()));
-        }
+        NodeProcess.command(folder, environment, List.of("backup", backup.toString(), "--data", data().toString()));
         return backup;
-    }
-
-    private NodeConfig config() {
-        return NodeConfig.load(Path.of(environment.get("KONTOR_CONF")), environment)
-                .withData(data());
     }
 
     private Path data() {
@@ -78,7 +67,8 @@ record BankStore(Path folder, Map<String, String> environment, List<Path> busine
     }
 
     void awaitNoReservation() {
-        var config = config();
+        var config = NodeConfig.load(Path.of(environment.get("KONTOR_CONF")), environment)
+                .withData(data());
         Operator.await(() -> transactionRows(config), List::isEmpty);
     }
 
