@@ -228,7 +228,10 @@ class JobsTest {
             assertThat(await(client, job, one -> one.hasNonNull("endedAt"))
                             .path("done")
                             .asInt())
+                    .as(() -> client.get(job + "/skipped").text())
                     .isEqualTo(30);
+            // The members of the batch may still show its first failure.
+            Client.eventually(() -> client.get(job), _ -> Related.CALLS.get() >= 2 * 11);
             awaitRuns(client, "failed", 30);
             assertThat(Related.CALLS).hasValue(2 * 11);
         }

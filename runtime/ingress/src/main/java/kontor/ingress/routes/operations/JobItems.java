@@ -101,7 +101,7 @@ record JobItems(Queries store, RunBranches branches, InstantSource clock, RunJob
             throw new KontorException(Code.NODE_UNAVAILABLE, "the job's lease is about to end");
         }
         try {
-            branches.operateWhole(item.run(), request.operation(), request.by());
+            branches.operateWhole(targetOf(found.run()), request.operation(), request.by());
             return null;
         } catch (KontorException e) {
             if (Code.statusOf(e.code()) >= 500) {
@@ -109,6 +109,18 @@ record JobItems(Queries store, RunBranches branches, InstantSource clock, RunJob
             }
             return e.code() + " " + e.getMessage();
         }
+    }
+
+    /** A member would pass the operation on to its batch only later, and by then the next member may have repeated it. */
+    private String targetOf(RunRecord run) {
+        return request.operation() == Operation.CANCEL || run.endedWithItsPerson()
+                ? run.id()
+                : batchOf(run)
+                        .map(RunWithSteps::run)
+                        .filter(batch -> batch.state() != RunState.CANCELLED)
+                        .map(RunRecord::id)
+                        .findFirst()
+                        .orElse(run.id());
     }
 
     private @Nullable String objection(RunJob.Item item, RunWithSteps found) {
