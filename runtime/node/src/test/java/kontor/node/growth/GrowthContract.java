@@ -126,12 +126,18 @@ abstract class GrowthContract {
 
     @Test
     void everyReasonIsNeeded() {
-        assertThat(Probe.ALL.stream().filter(this::grows).map(Probe::reason))
-                .containsAll(Stream.of(MustGrow.values())
-                        // At these sizes, these two are too close to the threshold.
-                        .filter(reason ->
-                                reason.appliesTo(store) && reason != MustGrow.WAITS && reason != MustGrow.RUN_COUNTS)
-                        .toList());
+        var needed = Probe.ALL.stream().filter(this::grows).map(Probe::reason).toList();
+        var needless = Stream.of(MustGrow.values())
+                // At these sizes, these two are too close to the threshold.
+                .filter(reason -> reason != MustGrow.WAITS && reason != MustGrow.RUN_COUNTS)
+                .filter(reason -> reason.appliesTo(store) && !needed.contains(reason))
+                .map(reason -> reason + " "
+                        + Probe.ALL.stream()
+                                .filter(probe -> probe.reason() == reason)
+                                .map(this::describe)
+                                .toList());
+
+        assertThat(needless.collect(Collectors.joining("; "))).isEmpty();
     }
 
     @Test
