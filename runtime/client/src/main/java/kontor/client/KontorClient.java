@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import kontor.client.Attempts.Nodes;
@@ -191,9 +192,14 @@ public final class KontorClient implements AutoCloseable {
 
     /** Returns an entity, unless there is none or it was deleted. */
     public <E> Optional<E> find(Noun<E> noun, String id) {
+        return find(noun, id, List.of()).map(Expanded::state);
+    }
+
+    /** Like {@link #find(Noun, String)}, with the entities that it refers to. */
+    public <E> Optional<Expanded<E>> find(Noun<E> noun, String id, List<? extends Reference<E, ?>> expand) {
         // A query tells a missing entity from a missing noun or path, which are all 404.
         var byId = new Condition.Compare<E>("id", Condition.Operator.EQ, Objects.requireNonNull(id, "id"));
-        return rows(noun, new Where<>(List.of(byId)), "", 1).findFirst();
+        return rows(noun, new Where<>(List.of(byId)), expansion(expand), 1).findFirst();
     }
 
     /** Like {@link #get}, with the entity's version and times. */
@@ -208,15 +214,40 @@ public final class KontorClient implements AutoCloseable {
 
     /** Returns the first matching entities in this order. */
     public <E> List<E> list(Noun<E> noun, Where<E> where, Sort<E> sort, int limit) {
+        return list(noun, where, sort, limit, List.of()).stream()
+                .map(Expanded::state)
+                .toList();
+    }
+
+    /** Like {@link #list(Noun, Where, Sort, int)}, with the entities that they refer to. */
+    public <E> List<Expanded<E>> list(
+            Noun<E> noun, Where<E> where, Sort<E> sort, int limit, List<? extends Reference<E, ?>> expand) {
         var order = "&sort=" + (sort.descending() ? "-" : "") + encoded(sort.field());
-        return rows(noun, where, order, Math.clamp(limit, 1, LARGEST_PAGE))
+        return rows(noun, where, order + expansion(expand), Math.clamp(limit, 1, pageSize(expand)))
                 .limit(limit)
                 .toList();
     }
 
     /** Returns all matching entities in the order of their ids. The stream reads a page when it reaches it. */
     public <E> Stream<E> stream(Noun<E> noun, Where<E> where) {
-        return rows(noun, where, "", LARGEST_PAGE);
+        return stream(noun, where, List.of()).map(Expanded::state);
+    }
+
+    /** Like {@link #stream(Noun, Where)}, with the entities that they refer to. */
+    public <E> Stream<Expanded<E>> stream(Noun<E> noun, Where<E> where, List<? extends Reference<E, ?>> expand) {
+        return rows(noun, where, expansion(expand), pageSize(expand));
+    }
+
+    private static String expansion(List<? extends Reference<?, ?>> references) {
+        return references.stream()
+                .flatMap(Reference::paths)
+                .map(path -> "&expand=" + encoded(path))
+                .collect(Collectors.joining());
+    }
+
+    // A node limits the referenced rows of a page.
+    private static int pageSize(List<?> expand) {
+        return expand.isEmpty() ? LARGEST_PAGE : LARGEST_PAGE / 10;
     }
 
     /** Counts the matching entities. */
@@ -247,8 +278,8 @@ public final class KontorClient implements AutoCloseable {
         return read(noun, address);
     }
 
-    private <E> Stream<E> rows(Noun<E> noun, Where<E> where, String order, int size) {
-        var first = order + "&limit=" + size;
+    private <E> Stream<Expanded<E>> rows(Noun<E> noun, Where<E> where, String parameters, int size) {
+        var first = parameters + "&limit=" + size;
         var pages = new Spliterators.AbstractSpliterator<JsonNode>(Long.MAX_VALUE, Spliterator.ORDERED) {
             private @Nullable String next = first;
 
@@ -266,7 +297,7 @@ public final class KontorClient implements AutoCloseable {
         };
         return StreamSupport.stream(pages, false)
                 .<JsonNode>mapMulti(JsonNode::forEach)
-                .map(row -> WireJson.as(row.path("state"), noun.type()));
+                .map(row -> new Expanded<>(row, noun));
     }
 
     private JsonNode read(Noun<?> noun, String rest) {

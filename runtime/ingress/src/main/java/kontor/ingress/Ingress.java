@@ -40,6 +40,7 @@ import kontor.ingress.routes.entities.VerifyRoutes;
 import kontor.ingress.routes.entities.WriteRoutes;
 import kontor.ingress.routes.live.LiveQueries;
 import kontor.ingress.routes.live.LiveRoutes;
+import kontor.ingress.routes.live.SharedStreamRoute;
 import kontor.ingress.routes.messages.ApiCallers;
 import kontor.ingress.routes.messages.ApiRoutes;
 import kontor.ingress.routes.messages.ApiTokens;
@@ -66,6 +67,7 @@ import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
 import kontor.ingress.routes.operations.SignInRoutes;
 import kontor.ingress.routes.operations.WhatIfRoutes;
+import kontor.ingress.routes.tables.LayoutsRoute;
 import kontor.ingress.routes.tables.TableRoutes;
 import kontor.ingress.server.ActiveRequests;
 import kontor.ingress.server.RequestGuard;
@@ -103,6 +105,7 @@ public final class Ingress implements AutoCloseable {
     private final Sampler sampler;
     private final HttpPort port;
     private final RequestHandler handler;
+    private final RequestGuard guard;
     private final Function<Deployed, Router> routers;
     private final IdempotentReplies replies = new IdempotentReplies();
     private final LargeWebhooks largeWebhooks = new LargeWebhooks();
@@ -150,7 +153,7 @@ public final class Ingress implements AutoCloseable {
         metrics.gauge("http.in.flight", "Requests that are being answered", activeRequests::count);
         this.live = live(gateway);
         var rateLimiter = new RateLimiter(settings.limits().perSecond(), System::nanoTime);
-        var guard = new RequestGuard(settings, rateLimiter, anonymous, authenticator);
+        this.guard = new RequestGuard(settings, rateLimiter, anonymous, authenticator);
         this.sampler = new Sampler(
                 () -> allMetrics(gateway, store),
                 metrics.latencies(),
@@ -332,14 +335,15 @@ public final class Ingress implements AutoCloseable {
         var versions = new EntityVersions(context.store());
         var writes = new WriteRoutes(context);
         var does = deployed.does();
+        var liveRoutes = live.next();
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(context, streams, authenticator, gaps).routes());
         routes.addAll(new EventsRoutes(context, tokens).routes());
         routes.addAll(new SearchRoutes(context::rows, embedder).routes());
-        routes.addAll(new DbRoutes(context, live.next()).routes());
+        routes.addAll(new DbRoutes(context, liveRoutes).routes());
         routes.addAll(writes.routes());
         routes.addAll(new ImportRoutes(context).routes());
-        routes.addAll(new TableRoutes(context).routes());
+        routes.addAll(new TableRoutes(context, liveRoutes).routes());
         routes.addAll(new HistoryRoutes(context, versions).routes());
         routes.addAll(new TransactionRoutes(context).routes());
         routes.addAll(new VerifyRoutes(context).routes());
@@ -381,6 +385,8 @@ public final class Ingress implements AutoCloseable {
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
         routes.addAll(new SignInRoutes(context, authenticator.keys(), authenticator.policies(), provider).routes());
+        routes.add(new SharedStreamRoute(liveRoutes, routes, guard::countAgain).route());
+        routes.add(new LayoutsRoute(context, authenticator).route());
         routes.addAll(new ConsoleRoutes().routes());
         routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());

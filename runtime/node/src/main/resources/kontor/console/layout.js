@@ -67,17 +67,34 @@ function batches(ids) {
   return all;
 }
 
+async function getNames(wanted, signal) {
+  const names = new Map();
+  for (const noun of new Set(wanted.map(([one]) => one))) {
+    for (const ids of batches(new Set(wanted.filter(([one]) => one === noun).map(([, id]) => id)))) {
+      const { items } = await get(`/db/${encode(noun)}`, { where: JSON.stringify({ id: { $in: ids } }), limit: 1000 }, signal);
+      items.forEach((row) => names.set(`${noun}/${row.id}`, nameOf(row.state)));
+    }
+  }
+  return names;
+}
+
+/** Reads a page of rows, with the names of the entities that they refer to by "noun/id". */
+export async function getWithNames(noun, layout, query, signal) {
+  const read = (expand) => get(`/db/${encode(noun)}`, { ...query, expand }, signal);
+  try {
+    const page = await read([...layout.references.keys()].join());
+    const rows = (field) => page.items.map((row) => row.expanded[field]).flat(Infinity).filter(Boolean);
+    return { ...page, names: new Map([...layout.references].flatMap(([field, target]) => rows(field).map((row) => [`${target}/${row.id}`, nameOf(row.state)]))) };
+  } catch (error) {
+    if (error.status !== 422) throw error;
+    // The referenced rows may be too large for one response.
+    const page = await read("");
+    return { ...page, names: await getNames(referred(layout, page.items.map((row) => row.state)), signal) };
+  }
+}
+
 /** Looks up a list of [noun, id]. Returns a function that gives an entity's name, or undefined if there is no such entity. */
 export function useNames(wanted) {
-  const { data } = useLoad(async (signal) => {
-    const names = new Map();
-    for (const noun of new Set(wanted.map(([one]) => one))) {
-      for (const ids of batches(new Set(wanted.filter(([one]) => one === noun).map(([, id]) => id)))) {
-        const { items } = await get(`/db/${encode(noun)}`, { where: JSON.stringify({ id: { $in: ids } }), limit: 1000 }, signal);
-        items.forEach((row) => names.set(`${noun}/${row.id}`, nameOf(row.state)));
-      }
-    }
-    return names;
-  }, [JSON.stringify(wanted)]);
+  const { data } = useLoad((signal) => getNames(wanted, signal), [JSON.stringify(wanted)]);
   return (noun, id) => data?.get(`${noun}/${id}`);
 }

@@ -5,7 +5,7 @@ import { Editor } from "./editor.js";
 import { Unread } from "./entered.js";
 import { parse, text as json } from "./exact.js";
 import { Reading, control } from "./form.js";
-import { isNumeric, present, referred, useLayout, useNames, valueOf } from "./layout.js";
+import { isNumeric, present, getWithNames, useLayout, valueOf } from "./layout.js";
 import { Sums } from "./sums.js";
 import { Action, Failure, Page, Table, Time, h, link, short, useLoad, usePages } from "./ui.js";
 import { Value } from "./values.js";
@@ -36,7 +36,7 @@ export function Nouns() {
 
 const operators = [
   ["$eq", "is"], ["$ne", "is not"], ["$gte", "at least"], ["$lte", "at most"], ["$gt", "above"], ["$lt", "below"],
-  ["$startsWith", "starts with"], ["$contains", "contains"], ["$matches", "contains, in any case"], ["$exists", "exists"],
+  ["$startsWith", "starts with"], ["$contains", "contains"], ["$matches", "contains, in any case"], ["$words", "has the words"], ["$exists", "exists"],
 ];
 
 const truths = { true: true, yes: true, false: false, no: false };
@@ -90,9 +90,9 @@ function conditions(text) {
 
 function RowTable({ noun, layout, columns, where, sort, onSort }) {
   const pages = usePages([sort, where], ["Back", "Next"]);
-  const { data, error } = useLoad((signal) => get(`/db/${encode(noun)}`, { where, sort, limit: 50, cursor: pages.cursor }, signal), [noun, where, sort, pages.cursor]);
+  const { data, error } = useLoad((signal) => getWithNames(noun, layout, { where, sort, limit: 50, cursor: pages.cursor }, signal), [noun, where, sort, pages.cursor]);
   const rows = data?.items || [];
-  const names = useNames(referred(layout, rows.map((row) => row.state)));
+  const names = (target, id) => data.names.get(`${target}/${id}`);
   const cell = (row, column) => {
     if (column.name === "id") return h("a", { href: link.entity(noun, row.id) }, short(row.id, 40));
     if (column.common && !isNumeric(column.schema)) return h(Time, { at: row[column.name] });

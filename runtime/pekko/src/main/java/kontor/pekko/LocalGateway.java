@@ -230,8 +230,8 @@ final class LocalGateway implements Gateway {
     }
 
     @Override
-    public <T> T betweenTransactions(String noun, Supplier<T> read) {
-        return wholeReads.read(noun, read);
+    public <T> T betweenTransactions(Set<String> nouns, Supplier<T> read) {
+        return wholeReads.read(OpenCommits.nameOf(nouns), read);
     }
 
     @Override

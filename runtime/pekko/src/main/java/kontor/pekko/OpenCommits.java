@@ -1,6 +1,7 @@
 package kontor.pekko;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,21 +60,41 @@ final class OpenCommits {
 
     private record Hold(String noun, long reader) {}
 
-    /** A query reads one noun, so it cannot see a part of a transaction that changes a single entity of it. */
-    private static Set<String> repeated(Stream<String> nouns) {
+    /** Returns the name under which a read of several nouns asks for marks and holds, as that of one noun does with the noun's name. */
+    static String nameOf(Set<String> nouns) {
+        return String.join(",", new TreeSet<>(nouns));
+    }
+
+    /** Returns the name of each pair among the entities of a transaction. A read can see a part of it only if it covers such a pair. */
+    private static Set<String> pairs(Stream<String> nouns) {
         var seen = new HashSet<String>();
-        return nouns.filter(noun -> !seen.add(noun)).collect(Collectors.toSet());
+        var pairs = new HashSet<String>();
+        nouns.forEach(noun -> {
+            seen.forEach(other -> pairs.add(noun.equals(other) ? noun : nameOf(Set.of(noun, other))));
+            seen.add(noun);
+        });
+        return pairs;
+    }
+
+    /** Returns the pairs that a read covers. */
+    private static Set<String> coveredBy(String read) {
+        return pairs(Stream.of(read.split(",", -1)).flatMap(noun -> Stream.of(noun, noun)));
     }
 
     synchronized Mark mark(String noun) {
+        var covered = coveredBy(noun);
         var ages = shards.values().stream()
                 .flatMap(shard -> shard.open.values().stream())
-                .filter(commit -> commit.nouns.contains(noun) || commit.nouns.contains(ANY))
+                .filter(commit -> !Collections.disjoint(commit.nouns, covered) || commit.nouns.contains(ANY))
                 .mapToLong(commit -> System.nanoTime() - commit.since)
                 .summaryStatistics();
         return new Mark(
                 List.copyOf(shards.keySet()),
-                starts + begun.getOrDefault(noun, 0L) + begun.getOrDefault(ANY, 0L),
+                starts
+                        + covered.stream()
+                                .mapToLong(pair -> begun.getOrDefault(pair, 0L))
+                                .sum()
+                        + begun.getOrDefault(ANY, 0L),
                 ages.getCount() > 0,
                 ages.getMax() > LONGEST_HOLD.toNanos());
     }
@@ -91,9 +113,9 @@ final class OpenCommits {
     /** Waits for the present holds on a transaction's nouns. It ignores later ones, so that readers cannot starve it. */
     void awaitHolds(List<String> changed) {
         if (!holds.isEmpty()) {
-            var nouns = repeated(changed.stream());
+            var nouns = pairs(changed.stream());
             Map.copyOf(holds).forEach((hold, end) -> {
-                if (nouns.contains(hold.noun)) {
+                if (!Collections.disjoint(nouns, coveredBy(hold.noun))) {
                     end.join();
                 }
             });
@@ -146,7 +168,7 @@ final class OpenCommits {
             if (command instanceof ShardCommand.Transact transact
                     && transact.move() instanceof TransactionMove.Commit(var events)) {
                 asked.computeIfAbsent(transact.run(), _ -> new HashSet<>())
-                        .addAll(repeated(events.stream().map(EntityVersion::noun)));
+                        .addAll(pairs(events.stream().map(EntityVersion::noun)));
             }
         }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import kontor.kernel.port.Write;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ final class WholeReadsTest {
     }
 
     private static List<Long> both(FaultyNode node) {
-        return node.gateway().betweenTransactions("Jar", () -> List.of(count(node, "cask"), count(node, "jug")));
+        return node.gateway()
+                .betweenTransactions(Set.of("Jar"), () -> List.of(count(node, "cask"), count(node, "jug")));
     }
 
     @Test
@@ -34,9 +36,9 @@ final class WholeReadsTest {
             node.submit(List.of(Pantry.message("poured", "cask", 1)));
             FaultyNode.await("a failed restart", () -> node.store().calls("shard") > starts);
 
-            assertThat(node.gateway().betweenTransactions("Member", node::members))
+            assertThat(node.gateway().betweenTransactions(Set.of("Member"), node::members))
                     .isEmpty();
-            assertThatThrownBy(() -> node.gateway().betweenTransactions("Member", () -> {
+            assertThatThrownBy(() -> node.gateway().betweenTransactions(Set.of("Member"), () -> {
                         node.mayTransact = true;
                         return node.members();
                     }))
@@ -49,7 +51,7 @@ final class WholeReadsTest {
     void aReadIsRepeatedIfATransactionBeginsAndEndsDuringIt() {
         try (var node = FaultyNode.open(folder)) {
             node.ran(Pantry.message("poured", "cask", 1));
-            var read = node.gateway().betweenTransactions("Jar", () -> {
+            var read = node.gateway().betweenTransactions(Set.of("Jar"), () -> {
                 long cask = count(node, "cask");
                 if (cask == -1) {
                     node.ran(Pantry.message("poured", "cask", 2));
@@ -73,7 +75,7 @@ final class WholeReadsTest {
             node.restart();
 
             assertThatThrownBy(() -> both(node)).hasMessageContaining("could show a part");
-            assertThat(node.gateway().betweenTransactions("Member", node::members))
+            assertThat(node.gateway().betweenTransactions(Set.of("Member"), node::members))
                     .isEmpty();
 
             node.store().heal();
@@ -86,7 +88,7 @@ final class WholeReadsTest {
     void aReadThatOutlastsItsHoldFailsAndTheTransactionsContinue() {
         try (var node = FaultyNode.open(folder)) {
             assertThatThrownBy(() -> node.gateway()
-                            .betweenTransactions("Jar", () -> node.ran(Pantry.message("poured", "cask", 1))))
+                            .betweenTransactions(Set.of("Jar"), () -> node.ran(Pantry.message("poured", "cask", 1))))
                     .hasFieldOrPropertyWithValue("code", "KON-1575");
             assertThat(count(node, "jug")).isEqualTo(2);
         }

@@ -62,19 +62,28 @@ public final class ModelBodies {
             @Schema("The values of an earlier version as they were written, if today's record shows them differently")
             @Omitted
             @Nullable
-            ObjectNode asWritten) {
+            ObjectNode asWritten,
+
+            @Schema("By field of the parameter expand: the referenced row or null, or a list of those")
+            @Omitted
+            @Nullable
+            ObjectNode expanded) {
         @SuppressWarnings("NullAway") // Only an entity that has never existed has no times.
         public static Row of(String id, EntityState entity) {
             var state = Objects.<JsonNode>requireNonNullElse(entity.state(), NullNode.getInstance());
-            return new Row(id, entity.version(), entity.createdAt(), entity.updatedAt(), state, null);
+            return new Row(id, entity.version(), entity.createdAt(), entity.updatedAt(), state, null, null);
         }
 
         public Row withoutState() {
-            return new Row(id, version, createdAt, updatedAt, null, null);
+            return new Row(id, version, createdAt, updatedAt, null, null, null);
         }
 
         public Row with(@Nullable ObjectNode written) {
-            return new Row(id, version, createdAt, updatedAt, state, written);
+            return new Row(id, version, createdAt, updatedAt, state, written, expanded);
+        }
+
+        public Row expandedBy(ObjectNode referenced) {
+            return new Row(id, version, createdAt, updatedAt, state, asWritten, referenced);
         }
     }
 

@@ -13,9 +13,25 @@ public record Parameter(String in, String schema, String description) {
     private static final Map<String, Parameter> KNOWN = Map.ofEntries(
             Map.entry("where", new Parameter("query", "string", "A condition as JSON: {\"status\":\"trial\"}")),
             Map.entry("sort", new Parameter("query", "string", "Fields, comma-separated, each with - for descending")),
+            Map.entry(
+                    "expand",
+                    new Parameter(
+                            "query",
+                            "string",
+                            "References whose rows are added, comma-separated: borrower,borrower.branch")),
+            Map.entry(
+                    "cross",
+                    new Parameter("query", "boolean", "Also returns cells: the sums of each group in each period")),
+            Map.entry(
+                    "role",
+                    new Parameter(
+                            "query",
+                            "string",
+                            "Describes what these roles may do, comma-separated; anyone is a caller without a credential")),
             Map.entry("columns", new Parameter("query", "string", "Fields, comma-separated; all by default")),
-            Map.entry("sum", new Parameter("query", "string", "The numeric field to add up")),
-            Map.entry("by", new Parameter("query", "string", "The field whose values are the groups")),
+            Map.entry("sum", new Parameter("query", "string", "The numeric fields to add up, comma-separated")),
+            Map.entry(
+                    "by", new Parameter("query", "string", "The fields whose values are the groups, comma-separated")),
             Map.entry("over", new Parameter("query", "string", "The field whose dates decide the periods")),
             Map.entry("per", new Parameter("query", "string", "day, week, month (the default), quarter or year")),
             Map.entry("zone", new Parameter("query", "string", "The time zone of the periods; UTC by default")),

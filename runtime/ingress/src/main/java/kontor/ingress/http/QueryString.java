@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Nearest;
 import kontor.kernel.text.NumberText;
@@ -77,6 +78,16 @@ public final class QueryString {
             throw refused(name, "is given " + given.size() + " times; give it once");
         }
         return given.getFirst().isEmpty() ? null : given.getFirst();
+    }
+
+    /** Returns the different names in a parameter, which may be repeated and have commas. */
+    public List<String> names(String name) {
+        return values.getOrDefault(name, List.of()).stream()
+                .flatMap(value -> Stream.of(value.split(",", -1)))
+                .map(String::strip)
+                .filter(one -> !one.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /** Whether a flag is set: given without a value, or as {@code true} or {@code 1}. */

@@ -34,7 +34,8 @@ public final class Reconnection {
 
     /** Turns the refusal of a stream into a stream that ends at once, with the problem as a comment. Other requests keep their refusal. */
     public static Reply later(Call call, Reply refusal) {
-        var hasStreams = call.path().getFirst().equals("db") || call.path().equals(List.of("events", "stream"));
+        var hasStreams = List.of("db", "sums").contains(call.path().getFirst())
+                || call.path().equals(List.of("events", "stream"));
         if (!hasStreams
                 || !wantsStream(call.method(), call.headers())
                 || !(refusal.content() instanceof Reply.Content.Buffered(var problem))) {

@@ -44,7 +44,7 @@ final class McpTools {
             Comparator.comparing(McpTool::isReadOnly).thenComparing(McpTool::name);
 
     private static final String OPERATORS =
-            "$eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith $contains $matches $and $or $not";
+            "$eq $ne $gt $gte $lt $lte $in $nin $exists $startsWith $contains $matches $words $and $or $not";
 
     private final Model model;
     private final Map<String, McpTool> byName = new LinkedHashMap<>();

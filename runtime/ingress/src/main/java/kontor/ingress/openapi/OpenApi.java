@@ -95,8 +95,7 @@ final class OpenApi {
             if (OpenApiSchemas.maySend(rights, verb)) {
                 var path = route.pattern().replace(VERB, verb.name());
                 var operation = operation("post", path, route, "").put("summary", "Sends " + verb.name());
-                paths.putObject(path)
-                        .set("post", typed(operation, Schemas.ref(verb.name()), OpenApiSchemas.asSent(rights, verb)));
+                paths.putObject(path).set("post", typed(operation, Schemas.ref(verb.name()), rights.asSent(verb)));
             }
         }
     }
@@ -146,7 +145,7 @@ final class OpenApi {
         }
         operation.set("responses", responses(doc, noun));
         if (doc.body() == AboutEntity.class) {
-            var verb = OpenApiSchemas.asSent(rights, verbOf(route));
+            var verb = rights.asSent(verbOf(route));
             return typed(operation, verbs.about(verb), verb);
         }
         return operation;

@@ -54,10 +54,7 @@ final class OpenApiSchemas {
                         || rights.seesRows(noun.name())
                         || rights.grants().creates(noun.name()))
                 .forEach(this::noun);
-        BuiltIns.verbs(model).stream()
-                .filter(this::maySend)
-                .map(verb -> asSent(rights, verb))
-                .forEach(this::verb);
+        BuiltIns.verbs(model).stream().filter(this::maySend).map(rights::asSent).forEach(this::verb);
         events();
         // Before the routes' own: generators name a repeated unnamed schema, such as that of errors, after its first
         // use.
@@ -76,12 +73,6 @@ final class OpenApiSchemas {
 
     static boolean maySend(Rights rights, VerbModel verb) {
         return verb.external() && rights.maySend(verb.name());
-    }
-
-    static VerbModel asSent(Rights rights, VerbModel verb) {
-        return rights.has(Permission.verb(WRITE, verb.name()))
-                ? verb
-                : rights.grants().asSent(verb);
     }
 
     private void noun(NounModel stored) {

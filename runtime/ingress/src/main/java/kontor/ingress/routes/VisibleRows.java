@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherer;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Equivalence;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.personal.Layout;
 import kontor.kernel.policy.RowScope;
@@ -29,6 +32,7 @@ import kontor.kernel.where.Breakdown.Subtotal;
 import kontor.kernel.where.Filter;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  * {@link RowScope} to each query and to each result. All calls block.
  */
 public final class VisibleRows {
+    /** The longest list of ids that every store reads by key. */
+    private static final int IDS_A_READ = 1_000;
+
     private final Queries store;
     private final EntityVersions versions;
     private final RowScope scope;
@@ -89,6 +96,22 @@ public final class VisibleRows {
     private Stream<EntityRow> shown(EntityRow row) {
         var entity = scope.show(row.id(), row.entity());
         return entity.exists() ? Stream.of(new EntityRow(row.id(), entity)) : Stream.empty();
+    }
+
+    /** Passes on the visible rows among those with some ids, with one page in memory at a time. */
+    public void forEachOf(Set<String> ids, Consumer<EntityRow> consumer) {
+        for (var some : ids.stream().gather(Gatherers.windowFixed(IDS_A_READ)).toList()) {
+            var where = scope.restrict(new Filter.Compare("id", Operator.IN, Json.of(some)), Stream.empty());
+            Page.<EntityRow>all(
+                            cursor -> Futures.await(store.rows(stored.name(), where, List.of(), some.size(), cursor)))
+                    .flatMap(this::shown)
+                    .forEach(consumer);
+        }
+    }
+
+    /** Returns the first ids of the matching rows. */
+    public List<String> ids(Filter where, int limit) {
+        return Futures.await(store.ids(stored.name(), scope.restrict(where, Stream.empty()), null, limit));
     }
 
     /** Does not block. */

@@ -21,7 +21,7 @@ final class CrossOrigin {
     private static final String REMEMBERED = "7200";
 
     /** The first path segments that pages may call if the release has policies. */
-    private static final Set<String> UNDER_POLICIES = Set.of("db", "verbs", "events", "sums", "workbooks");
+    private static final Set<String> UNDER_POLICIES = Set.of("db", "verbs", "events", "sums", "live", "workbooks");
 
     private final Set<String> origins;
     private final BooleanSupplier hasPolicies;

@@ -100,7 +100,7 @@ public final class RequestGuard {
             call.caller(principal, authenticator.rights(principal));
         }
         if (!UNCOUNTED_AREAS.contains(area)) {
-            rateLimiter.count(() -> call.by() == null ? call.remote() : call.by());
+            count(call);
         }
     }
 
@@ -118,6 +118,16 @@ public final class RequestGuard {
                 && route != null
                 && route.isOpenTo(authenticator.rights(Principal.ANONYMOUS), call);
         return isPublic ? Principal.ANONYMOUS : authenticator.principal(token, open);
+    }
+
+    /** Counts a further query of a call as a request of its own, and returns or throws its refusal. */
+    public Optional<Reply> countAgain(Call call) {
+        count(call);
+        return overAnonymousLimit(call);
+    }
+
+    private void count(Call call) {
+        rateLimiter.count(() -> call.by() == null ? call.remote() : call.by());
     }
 
     /** Counts a checked call that has no credential, and returns its refusal if its address is over the limit. */

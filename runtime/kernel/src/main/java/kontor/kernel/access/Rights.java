@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kontor.kernel.access.Permission.Operation;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.model.VerbModel;
 import kontor.kernel.policy.Grants;
 import kontor.kernel.policy.Policies;
 import kontor.kernel.policy.RowScope;
@@ -78,6 +79,12 @@ public final class Rights {
     @ApiStatus.Internal
     public boolean maySend(String verb) {
         return has(Permission.verb(Operation.WRITE, verb)) || grants.sends(verb);
+    }
+
+    /** Returns a verb as the caller has to send it, and with the reply that it gets. */
+    @ApiStatus.Internal
+    public VerbModel asSent(VerbModel verb) {
+        return has(Permission.verb(Operation.WRITE, verb.name())) ? verb : grants.asSent(verb);
     }
 
     /** Returns whether this target must be granted by name, because no wildcard includes it. */

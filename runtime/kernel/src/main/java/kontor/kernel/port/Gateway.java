@@ -93,9 +93,9 @@ public interface Gateway {
         return false;
     }
 
-    /** Repeats a read of a noun, given by its first name, until it has seen each transaction whole or not at all. Blocks. */
+    /** Repeats a read of some nouns, given by their first names, until it has seen each transaction whole or not at all. Blocks. */
     @ApiStatus.Internal
-    default <T> T betweenTransactions(String noun, Supplier<T> read) {
+    default <T> T betweenTransactions(Set<String> nouns, Supplier<T> read) {
         return read.get();
     }
 

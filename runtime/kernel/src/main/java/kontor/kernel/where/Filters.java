@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Fit;
 import kontor.kernel.model.Json;
@@ -16,17 +17,35 @@ import kontor.sdk.spi.Code;
 import kontor.sdk.words.Condition;
 import kontor.sdk.words.Condition.Operator;
 import kontor.sdk.words.Sort;
+import kontor.sdk.words.TextField;
 import kontor.sdk.words.Where;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Builds filters from the language and from JSON, and validates them against the noun's fields. */
 public final class Filters {
     private static final int MAX_DEPTH = 16;
     private static final int MAX_SEARCHED = 200;
+    private static final String WORDS = "$words";
     private final NounModel noun;
+    private final FurtherFields further;
+
+    /** The fields that a condition may name besides those of its noun. */
+    @ApiStatus.Internal
+    @FunctionalInterface
+    public interface FurtherFields {
+        /** Returns the shape of a field, or null if there is none. A refusal has the pointer. */
+        @Nullable
+        Shape shape(String field, String pointer);
+    }
 
     private Filters(NounModel noun) {
+        this(noun, (_, _) -> null);
+    }
+
+    private Filters(NounModel noun, FurtherFields further) {
         this.noun = noun;
+        this.further = further;
     }
 
     /** The filter of a {@code where} of the language. */
@@ -56,6 +75,12 @@ public final class Filters {
      */
     public static Filter parse(JsonNode where, NounModel noun) {
         return new Filters(noun).object(where, "", 0);
+    }
+
+    /** Like {@link #parse(JsonNode, NounModel)}. The caller has to replace the comparisons of further fields before a store gets the filter. */
+    @ApiStatus.Internal
+    public static Filter parse(JsonNode where, NounModel noun, FurtherFields further) {
+        return new Filters(noun, further).object(where, "", 0);
     }
 
     /** A filter as JSON that {@link #parse} reads back. */
@@ -133,11 +158,20 @@ public final class Filters {
         for (var member : value.properties()) {
             var at = pointer + "/" + Fit.escape(member.getKey());
             filters.add(
-                    member.getKey().equals("$not")
-                            ? new Filter.Not(field(field, member.getValue(), at, depth + 1))
-                            : compare(field, operator(member.getKey(), at), member.getValue(), at));
+                    switch (member.getKey()) {
+                        case "$not" -> new Filter.Not(field(field, member.getValue(), at, depth + 1));
+                        case WORDS -> words(field, member.getValue(), at);
+                        default -> compare(field, operator(member.getKey(), at), member.getValue(), at);
+                    });
         }
         return filters.size() == 1 ? filters.getFirst() : new Filter.All(filters);
+    }
+
+    private Filter words(String field, JsonNode text, String pointer) {
+        var whole = compare(field, Operator.MATCHES, text, pointer);
+        return new Filter.All(TextField.wordsOf(whole.value().textValue()).stream()
+                .<Filter>map(word -> new Filter.Compare(whole.field(), Operator.MATCHES, Json.of(word)))
+                .toList());
     }
 
     static Operator operator(String wire, String pointer) {
@@ -150,7 +184,8 @@ public final class Filters {
                 pointer,
                 unknownOperator(
                         wire,
-                        Arrays.stream(Operator.values()).map(Operator::wire).toList()));
+                        Stream.concat(Arrays.stream(Operator.values()).map(Operator::wire), Stream.of(WORDS))
+                                .toList()));
     }
 
     private static String unknownOperator(String given, List<String> known) {
@@ -158,16 +193,21 @@ public final class Filters {
                 + Nearest.hint(given, known, "expected one of " + String.join(" ", known));
     }
 
-    private Filter compare(String field, Operator operator, JsonNode value, String pointer) {
+    private Filter.Compare compare(String field, Operator operator, JsonNode value, String pointer) {
         var shape = shape(noun, field);
         if (shape == null) {
-            throw refused(pointer, unknownField(field));
+            if (further.shape(field, pointer) instanceof Shape other) {
+                return new Filter.Compare(field, operator, checked(other, operator, value, pointer));
+            }
+            throw refused(pointer, unknownField(noun, field));
         }
         return new Filter.Compare(
                 Translation.path(noun.shape(), field), operator, checked(shape, operator, value, pointer));
     }
 
-    private String unknownField(String field) {
+    /** Says that a noun lacks a field, and which ones it has. */
+    @ApiStatus.Internal
+    public static String unknownField(NounModel noun, String field) {
         var known = new ArrayList<>(
                 noun.shape().fields().stream().map(Shape.FieldShape::name).toList());
         known.addAll(List.of("version", "createdAt", "updatedAt"));
@@ -284,7 +324,7 @@ public final class Filters {
                 throw new kontor.sdk.KontorException(
                         Code.INVALID_SORT,
                         shape == null
-                                ? new Filters(noun).unknownField(field)
+                                ? unknownField(noun, field)
                                 : "cannot sort by " + field + ", which is " + shape.word());
             }
             sorts.add(new Sort<>(Translation.path(noun.shape(), field), descending));

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import kontor.ingress.bodies.ModelBodies.Row;
 import kontor.ingress.bodies.ModelBodies.Rows;
 import kontor.ingress.bodies.Schema;
@@ -20,6 +21,9 @@ import kontor.ingress.routes.BuiltIns;
 import kontor.ingress.routes.VisibleRows;
 import kontor.ingress.routes.live.LiveRead;
 import kontor.ingress.routes.live.LiveRoutes;
+import kontor.ingress.routes.live.ParsedRead;
+import kontor.ingress.routes.references.Expansion;
+import kontor.ingress.routes.references.RowCondition;
 import kontor.kernel.access.Permission.Scope;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Refusal;
@@ -57,30 +61,54 @@ public final class DbRoutes {
     public List<Route> routes() {
         var longRows = new Route.Doc(
                 "Rows that match a condition which is too long for an address",
-                List.of("sort", "limit", "cursor"),
+                List.of("sort", "limit", "cursor", "expand"),
                 Condition.class,
                 200,
                 Rows.class);
         var longCount = new Route.Doc(
                 "The number of rows that match such a condition", List.of(), Condition.class, 200, Count.class);
         return List.of(
-                Route.of("POST", "/db/{noun}/query", longRows, this::rows).needs(RequiredAccess.READ_ROWS),
-                Route.of("POST", "/db/{noun}/count", longCount, this::count).needs(RequiredAccess.READ_ROWS),
+                Route.of("POST", "/db/{noun}/query", longRows, live.handler(this::rows))
+                        .needs(RequiredAccess.READ_ROWS),
+                Route.of("POST", "/db/{noun}/count", longCount, live.handler(this::count))
+                        .needs(RequiredAccess.READ_ROWS),
                 Route.get("/db", "The nouns with their fields", Nouns.class, this::nouns)
                         .needs(RequiredAccess.READ_SOME_NOUN),
-                Route.get("/db/{noun}", "Rows that match", Rows.class, this::rows, "where", "sort", "limit", "cursor")
+                Route.get(
+                                "/db/{noun}",
+                                "Rows that match",
+                                Rows.class,
+                                live.handler(this::rows),
+                                "where",
+                                "sort",
+                                "limit",
+                                "cursor",
+                                "expand")
                         .needs(RequiredAccess.READ_ROWS),
-                Route.get("/db/{noun}/count", "The number of matching rows", Count.class, this::count, "where")
+                Route.get(
+                                "/db/{noun}/count",
+                                "The number of matching rows",
+                                Count.class,
+                                live.handler(this::count),
+                                "where")
                         .needs(RequiredAccess.READ_ROWS),
                 Route.get(
                                 "/db/{noun}/{id}",
                                 "An entity, current or as of a version or time",
                                 Row.class,
-                                this::one,
+                                live.handler(this::one),
                                 "version",
-                                "at")
+                                "at",
+                                "expand")
                         .needs(RequiredAccess.READ_ROWS),
-                Route.get("/db/{noun}/id/{id}", "An entity, whatever its id", Row.class, this::one, "version", "at")
+                Route.get(
+                                "/db/{noun}/id/{id}",
+                                "An entity, whatever its id",
+                                Row.class,
+                                live.handler(this::one),
+                                "version",
+                                "at",
+                                "expand")
                         .needs(RequiredAccess.READ_ROWS));
     }
 
@@ -118,38 +146,37 @@ public final class DbRoutes {
 
     // --- rows
 
-    private Reply rows(Call call) {
+    private ParsedRead rows(Call call) {
         var rows = context.rows(call);
         var query = call.query();
         var sorts = Filters.sorts(query.text("sort"), rows.noun());
-        var where = condition(call, rows.noun());
+        var where = condition(call, rows);
+        var expansion = Expansion.of(context, call, rows);
         int limit = query.limit();
         var cursors =
                 new ShortCursors(sorts, (id, version) -> rows.at(id, version).orElse(EntityState.NONE));
         var cursor = cursors.expand(query.text("cursor"));
-        return live.answer(
-                call, () -> LiveRead.ofRows(rows.scope(), where, Arrays.asList(sorts, limit, cursor)), () -> {
-                    var page = rows.rows(where, sorts, limit, cursor);
-                    var items = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
-                    return Reply.json(200, new Rows(items.toList(), cursors.shorten(page)));
-                });
+        return new ParsedRead(() -> expansion.describe(where.describe(Arrays.asList(sorts, limit, cursor))), watch -> {
+            var page = rows.rows(where.resolve(watch), sorts, limit, cursor);
+            var items = page.items().stream().map(row -> Row.of(row.id(), row.entity()));
+            return Reply.json(200, new Rows(expansion.apply(items.toList(), watch), cursors.shorten(page)));
+        });
     }
 
-    private Reply count(Call call) {
+    private ParsedRead count(Call call) {
         var rows = context.rows(call);
-        var where = condition(call, rows.noun());
-        return live.answer(
-                call,
-                () -> LiveRead.ofRows(rows.scope(), where, List.of("count")),
-                () -> Reply.json(200, new Count(Futures.await(rows.count(where)))));
+        var where = condition(call, rows);
+        return new ParsedRead(
+                () -> where.describe("count"),
+                watch -> Reply.json(200, new Count(Futures.await(rows.count(where.resolve(watch))))));
     }
 
     @Schema(name = "Condition", required = true)
     record Condition(JsonNode where) {}
 
-    private Filter condition(Call call, NounModel noun) {
+    private RowCondition condition(Call call, VisibleRows rows) {
         if (!call.method().equals("POST")) {
-            return where(call, noun);
+            return RowCondition.of(context, call, rows);
         }
         var body = call.json(context.settings().limits().batchBytes());
         if (!body.has("where") || body.size() > 1) {
@@ -158,18 +185,12 @@ public final class DbRoutes {
                     "",
                     "expected only a condition, as {\"where\":{\"status\":\"trial\"}}; sort, limit and cursor are parameters");
         }
-        return Filters.parse(body.get("where"), noun);
-    }
-
-    /** Parses the parameter {@code where}; without it, every row matches. */
-    public static Filter where(Call call, NounModel noun) {
-        var where = call.query().json("where");
-        return where == null ? Filter.EVERY : Filters.parse(where, noun);
+        return RowCondition.of(context, call, rows, body.get("where"));
     }
 
     // --- one entity
 
-    private Reply one(Call call) {
+    private ParsedRead one(Call call) {
         var rows = context.rows(call);
         var id = call.variable("id");
         var version = call.query().number("version", 1);
@@ -177,13 +198,24 @@ public final class DbRoutes {
         if (version != null && at != null) {
             throw new KontorException(Code.INVALID_PARAMETER, "version and at are both given; give one of the two");
         }
-        return live.answer(
-                call,
-                () -> LiveRead.ofEntity(rows.scope(), id, Arrays.asList(version, at)),
-                () -> one(rows, id, version, at));
+        var expansion = Expansion.of(context, call, rows);
+        if (!expansion.isEmpty() && (version != null || at != null)) {
+            throw new KontorException(
+                    Code.INVALID_EXPANSION,
+                    "expand adds today's rows, which do not belong to an earlier version; read the referenced entity with at");
+        }
+        return new ParsedRead(
+                () -> expansion.describe(LiveRead.ofEntity(rows.scope(), id, Arrays.asList(version, at))),
+                watch -> one(
+                        rows,
+                        id,
+                        version,
+                        at,
+                        row -> expansion.apply(List.of(row), watch).getFirst()));
     }
 
-    private static Reply one(VisibleRows rows, String id, @Nullable Long version, @Nullable Instant at) {
+    private static Reply one(
+            VisibleRows rows, String id, @Nullable Long version, @Nullable Instant at, UnaryOperator<Row> expanded) {
         var noun = rows.noun();
         if (version != null) {
             return earlier(
@@ -194,7 +226,7 @@ public final class DbRoutes {
         }
         var entity = rows.entity(id);
         if (entity.exists()) {
-            return row(id, entity);
+            return Preconditions.tagged(entity.version(), expanded.apply(Row.of(id, entity)));
         }
         if (entity.version() == 0) {
             throw absent(noun, id, "");
@@ -205,10 +237,6 @@ public final class DbRoutes {
 
     private static Reply earlier(VisibleRows rows, String id, EntityState entity) {
         return Preconditions.tagged(entity.version(), Row.of(id, entity).with(rows.asWritten(id, entity)));
-    }
-
-    private static Reply row(String id, EntityState entity) {
-        return Preconditions.tagged(entity.version(), Row.of(id, entity));
     }
 
     /** Returns the reply to a write. Its ETag is the version alone, which no read confirms. */

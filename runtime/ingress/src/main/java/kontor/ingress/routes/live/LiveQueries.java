@@ -9,21 +9,19 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import kontor.ingress.http.Reply;
 import kontor.kernel.port.Gateway;
-import kontor.kernel.where.ChangeTopics;
 
 /** The live queries of a node. Equal reads share one {@link LiveQuery}, and a change reaches only those that listen to its topics. */
 public final class LiveQueries {
     private static final int HEAP_SHARE = 8;
 
     private final Function<Consumer<Set<Integer>>, AutoCloseable> changes;
-    private final BiFunction<String, Supplier<Reply>, Reply> betweenTransactions;
+    private final BiFunction<Set<String>, Supplier<Reply>, Reply> betweenTransactions;
     private final BooleanSupplier catchUp;
     private final Budget budget;
     private final Map<List<Object>, LiveQuery> byKey = new ConcurrentHashMap<>();
-    private final Map<Integer, Set<LiveQuery>> byTopic = new ConcurrentHashMap<>();
+    private final TopicIndex topics = new TopicIndex();
     private AutoCloseable subscription = () -> {};
 
     /** A reader's place at a query. Only results with a number above {@code joinedAt} include all writes before it joined. */
@@ -45,7 +43,7 @@ public final class LiveQueries {
     private LiveQueries(
             Function<Consumer<Set<Integer>>, AutoCloseable> changes,
             BooleanSupplier catchUp,
-            BiFunction<String, Supplier<Reply>, Reply> betweenTransactions,
+            BiFunction<Set<String>, Supplier<Reply>, Reply> betweenTransactions,
             long maxBytes) {
         this.changes = changes;
         this.catchUp = catchUp;
@@ -54,7 +52,7 @@ public final class LiveQueries {
     }
 
     /** Adds a reader to a query, which is evaluated for it only if a write may have changed the result. */
-    Reader join(LiveRead read, Supplier<Reply> evaluation, Runnable wake) {
+    Reader join(LiveRead read, Evaluation evaluation, Runnable wake) {
         var known = byKey.get(read.key());
         if (known != null && (read.dependsOnTime() || !catchUp.getAsBoolean())) {
             known.outdate();
@@ -62,18 +60,15 @@ public final class LiveQueries {
         return add(read, evaluation, wake);
     }
 
-    private synchronized Reader add(LiveRead read, Supplier<Reply> evaluation, Runnable wake) {
+    private synchronized Reader add(LiveRead read, Evaluation evaluation, Runnable wake) {
         if (byKey.isEmpty()) {
-            subscription = changes.apply(this::changed);
+            subscription = changes.apply(topics::announce);
         }
         var known = byKey.get(read.key());
-        var query = known == null ? new LiveQuery(read, evaluation, betweenTransactions, budget) : known;
+        var query = known == null ? new LiveQuery(read, evaluation, betweenTransactions, budget, topics) : known;
         var reader = new Reader(query, wake, query.add(wake));
         if (known == null) {
             byKey.put(read.key(), query);
-            topics(query)
-                    .forEach(topic -> byTopic.computeIfAbsent(topic, _ -> ConcurrentHashMap.newKeySet())
-                            .add(query));
             query.start();
         }
         return reader;
@@ -85,9 +80,6 @@ public final class LiveQueries {
             return;
         }
         byKey.remove(query.read().key());
-        topics(query)
-                .forEach(topic -> byTopic.computeIfPresent(
-                        topic, (_, queries) -> queries.remove(query) && queries.isEmpty() ? null : queries));
         if (byKey.isEmpty()) {
             unsubscribe();
         }
@@ -99,14 +91,6 @@ public final class LiveQueries {
         } catch (Exception e) {
             throw new IllegalStateException("the listener could not be closed", e);
         }
-    }
-
-    private static Stream<Integer> topics(LiveQuery query) {
-        return Stream.concat(query.read().topics().stream(), Stream.of(ChangeTopics.EVERYTHING));
-    }
-
-    private void changed(Set<Integer> topics) {
-        topics.forEach(topic -> byTopic.getOrDefault(topic, Set.of()).forEach(LiveQuery::outdate));
     }
 
     /** Returns the number of different queries. */

@@ -2,6 +2,7 @@ package kontor.ingress.routes.live;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kontor.ingress.http.Problems;
 import kontor.ingress.http.Reply;
+import kontor.kernel.where.ChangeTopics;
 
 /** One read that is evaluated again after each change, for all its readers. It keeps only the newest result, to which a slow reader skips. */
 final class LiveQuery {
@@ -29,16 +31,17 @@ final class LiveQuery {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final LiveRead read;
-    private final Supplier<Reply> evaluation;
-    private final BiFunction<String, Supplier<Reply>, Reply> betweenTransactions;
+    private final Evaluation evaluation;
+    private final BiFunction<Set<String>, Supplier<Reply>, Reply> betweenTransactions;
     private final Budget budget;
+    private final TopicIndex.Listening listening;
     private final Set<Runnable> readers = ConcurrentHashMap.newKeySet();
     private final AtomicLong begun = new AtomicLong();
     private final AtomicBoolean isOutdated = new AtomicBoolean(true);
     private final Thread thread = Thread.ofVirtual().name("live-query").unstarted(this::run);
     private volatile Result result = new Result(0, Reply.empty(200));
 
-    /** The last evaluation that found the store unavailable. Only a reader without a result is told. */
+    /** The last evaluation that found the store unavailable. A stream of one query is told only if it has no result. */
     private volatile Result outage = result;
 
     /** How long the last read took, without its waiting. */
@@ -59,9 +62,11 @@ final class LiveQuery {
 
     LiveQuery(
             LiveRead read,
-            Supplier<Reply> evaluation,
-            BiFunction<String, Supplier<Reply>, Reply> betweenTransactions,
-            Budget budget) {
+            Evaluation evaluation,
+            BiFunction<Set<String>, Supplier<Reply>, Reply> betweenTransactions,
+            Budget budget,
+            TopicIndex topics) {
+        this.listening = topics.new Listening(this::outdate);
         this.read = read;
         this.evaluation = evaluation;
         this.betweenTransactions = betweenTransactions;
@@ -82,6 +87,12 @@ final class LiveQuery {
                 .filter(one -> one.number() > number)
                 .map(Result::reply)
                 .findFirst();
+    }
+
+    /** Returns the response of the last evaluation, even if it found the store unavailable. */
+    Result latest() {
+        var found = result;
+        return outage.number() > found.number() ? outage : found;
     }
 
     void start() {
@@ -125,6 +136,7 @@ final class LiveQuery {
                 park(read.dependsOnTime() ? TIMED_REFRESH : refresh, isOutdated::get);
             }
         } finally {
+            listening.retain(Set.of());
             budget.release(result.body().length);
         }
     }
@@ -157,9 +169,8 @@ final class LiveQuery {
 
     private Reply reply() {
         try {
-            var noun = read.noun();
             Supplier<Reply> inTurn = () -> budget.inTurn(this::timed);
-            return noun == null ? inTurn.get() : betweenTransactions.apply(noun, inTurn);
+            return read.isOneEntity() ? inTurn.get() : betweenTransactions.apply(read.nouns(), inTurn);
         } catch (RuntimeException e) {
             return Problems.of(e);
         } catch (Error e) {
@@ -170,9 +181,24 @@ final class LiveQuery {
 
     private Reply timed() {
         long began = System.nanoTime();
-        var reply = isClosed ? result.reply() : evaluation.get();
+        var reply = isClosed ? result.reply() : watched();
         readNanos = System.nanoTime() - began;
         return reply;
+    }
+
+    private Reply watched() {
+        var needed = new HashSet<Integer>();
+        Evaluation.Watch watch = topics -> {
+            needed.addAll(topics);
+            listening.add(topics);
+        };
+        try {
+            watch.add(Set.of(ChangeTopics.EVERYTHING));
+            watch.add(read.topics());
+            return evaluation.read(watch);
+        } finally {
+            listening.retain(needed);
+        }
     }
 
     private void publish(Result next) {

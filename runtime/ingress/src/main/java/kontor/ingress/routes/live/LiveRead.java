@@ -7,45 +7,65 @@ import java.util.stream.Stream;
 import kontor.kernel.policy.RowScope;
 import kontor.kernel.where.ChangeTopics;
 import kontor.kernel.where.Filter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a read, and the writes that may change its result.
  *
  * @param key equal for reads that have the same result, whoever asks
  * @param topics its {@link ChangeTopics}
- * @param noun the first name of its noun if it reads several entities, and so could see a part of a transaction
+ * @param nouns the first names of its nouns
+ * @param isOneEntity whether it reads a single entity, and so cannot see a part of a transaction
+ * @param dependsOnTime whether its result can change without a write
  */
 public record LiveRead(
-        List<Object> key, Set<Integer> topics, @Nullable String noun) {
-    /** The topic of a read whose result can change without a write. No write announces it. */
-    private static final int TIME = 1;
+        List<Object> key, Set<Integer> topics, Set<String> nouns, boolean isOneEntity, boolean dependsOnTime) {
+    /** More referenced rows than these are watched together, which takes less memory. */
+    private static final int MAX_WATCHED = 1_000;
 
     LiveRead(List<Object> key, Set<Integer> topics) {
-        this(key, topics, null);
+        this(key, topics, Set.of(), true, false);
     }
 
-    /** Describes a list or a count; {@code options} are whatever else its result depends on. */
+    /** Describes a list, a count or sums; {@code options} are whatever else its result depends on. */
     public static LiveRead ofRows(RowScope scope, Filter where, Object options) {
-        return new LiveRead(
-                List.of(scope.stored().name(), scope.signature(), where, options),
-                withTime(scope, ChangeTopics.ofQuery(scope.stored(), scope.restrict(where, Stream.empty()))),
-                scope.stored().firstName());
+        return of(scope, List.of(where, options), topicsOf(scope, where), false);
     }
 
     public static LiveRead ofEntity(RowScope scope, String id, Object options) {
+        return of(scope, List.of(id, options), topicsOf(scope, Set.of(id)), true);
+    }
+
+    private static LiveRead of(RowScope scope, Object asked, Set<Integer> topics, boolean isOneEntity) {
         return new LiveRead(
-                List.of(scope.stored().name(), scope.signature(), id, options),
-                withTime(scope, Set.of(ChangeTopics.ofId(scope.stored(), id))));
+                List.of(scope.stored().name(), scope.signature(), asked),
+                topics,
+                Set.of(scope.stored().firstName()),
+                isOneEntity,
+                scope.dependsOnTime());
     }
 
-    private static Set<Integer> withTime(RowScope scope, Set<Integer> topics) {
-        return scope.dependsOnTime()
-                ? Stream.concat(topics.stream(), Stream.of(TIME)).collect(Collectors.toSet())
-                : topics;
+    /** Describes a read that also follows a reference. Only callers who see the same behind it may share its result. */
+    public LiveRead and(String reference, RowScope target) {
+        return new LiveRead(
+                List.of(key, reference, target.signature()),
+                topics,
+                Stream.concat(nouns.stream(), Stream.of(target.stored().firstName()))
+                        .collect(Collectors.toSet()),
+                false,
+                dependsOnTime || target.dependsOnTime());
     }
 
-    boolean dependsOnTime() {
-        return topics.contains(TIME);
+    LiveRead within(Object release) {
+        return new LiveRead(List.of(release, key), topics, nouns, isOneEntity, dependsOnTime);
+    }
+
+    public static Set<Integer> topicsOf(RowScope scope, Filter where) {
+        return ChangeTopics.ofQuery(scope.stored(), scope.restrict(where, Stream.empty()));
+    }
+
+    public static Set<Integer> topicsOf(RowScope scope, Set<String> ids) {
+        return ids.size() > MAX_WATCHED
+                ? topicsOf(scope, Filter.EVERY)
+                : ids.stream().map(id -> ChangeTopics.ofId(scope.stored(), id)).collect(Collectors.toSet());
     }
 }

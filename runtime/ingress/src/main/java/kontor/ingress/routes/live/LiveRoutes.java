@@ -4,17 +4,17 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import kontor.ingress.access.Authenticator;
 import kontor.ingress.access.Principal;
 import kontor.ingress.http.AnonymousLimit;
 import kontor.ingress.http.Call;
 import kontor.ingress.http.Reconnection;
 import kontor.ingress.http.Reply;
+import kontor.ingress.http.Route;
 import kontor.ingress.routes.messages.EventStream;
 import kontor.ingress.routes.messages.EventStreams;
 import kontor.kernel.access.Permission;
@@ -59,49 +59,97 @@ public final class LiveRoutes {
         this.shared = shared;
     }
 
-    /** Returns the reply of a read, or a stream that begins with it. A read that fails at first is refused as usual. */
-    public Reply answer(Call call, Supplier<LiveRead> identity, Supplier<Reply> evaluation) {
+    /** The handler of a route whose read may be live. */
+    record Handler(LiveRoutes live, Function<Call, ParsedRead> parser) implements Route.Handler {
+        @Override
+        public Reply handle(Call call) {
+            return live.answer(call, parser.apply(call));
+        }
+    }
+
+    /** Returns a handler that gives the reply of a read, or a stream that begins with it. A read that fails at first is refused as usual. */
+    public Route.Handler handler(Function<Call, ParsedRead> parser) {
+        return new Handler(this, parser);
+    }
+
+    private Reply answer(Call call, ParsedRead read) {
         if (!Reconnection.wantsStream(call.method(), call.headers())) {
-            return evaluation.get();
+            return read.evaluation().read(Evaluation.Watch.NONE);
         }
         requireRoom(call);
-        var read = identity.get();
-        var ofRelease = new LiveRead(List.of(this, read.key()), read.topics(), read.noun());
-        var subscription = new Subscription(shared.queries, ofRelease, evaluation);
+        var subscription = subscribe(read);
         var first = subscription.first();
         if (first.status() != 200) {
             subscription.close();
             return first;
         }
+        return streamed(stream -> serve(call, stream, subscription), subscription::close);
+    }
+
+    Subscription subscribe(ParsedRead read) {
+        return new Subscription(shared.queries, read.identity().get().within(this), read.evaluation());
+    }
+
+    Reply streamed(EventStreams.Body body, Runnable atEnd) {
         return Reply.streamed(Reconnection.EVENT_STREAM, out -> {
-                    try (subscription) {
-                        shared.streams.run(out, stream -> serve(call, stream, subscription));
+                    try {
+                        shared.streams.run(out, body);
+                    } finally {
+                        atEnd.run();
                     }
                 })
                 .with(HeaderNames.CACHE_CONTROL, "no-store")
                 .with(BUFFERING, "no");
     }
 
+    /** Counts one more query of a stream against the limits, or refuses it. */
+    void takePlace(Call call) {
+        if (!shared.streams.takeSlot()) {
+            throw nodeIsFull();
+        }
+        if (isOverLimit(call, shared.byCaller.merge(callerOf(call), 1, Integer::sum))) {
+            freePlace(call);
+            throw callerIsFull();
+        }
+    }
+
+    void freePlace(Call call) {
+        shared.streams.freeSlot();
+        uncount(callerOf(call));
+    }
+
+    private void uncount(String caller) {
+        shared.byCaller.computeIfPresent(caller, (_, open) -> open == 1 ? null : open - 1);
+    }
+
     private void requireRoom(Call call) {
         if (!shared.streams.hasRoom()) {
-            throw new KontorException(
-                    Code.TOO_MANY_LIVE_QUERIES,
-                    shared.streams.count()
-                            + " live queries are open on this node already (http.limits.live-queries); try again later");
+            throw nodeIsFull();
         }
         if (isOverLimit(call, shared.byCaller.getOrDefault(callerOf(call), 0) + 1)) {
-            throw new KontorException(
-                    Code.RATE_EXCEEDED,
-                    "this caller has " + shared.perCaller
-                            + " live queries open already (http.limits.live-queries-per-caller); close one");
+            throw callerIsFull();
         }
+    }
+
+    private KontorException nodeIsFull() {
+        return new KontorException(
+                Code.TOO_MANY_LIVE_QUERIES,
+                shared.streams.count()
+                        + " live queries are open on this node already (http.limits.live-queries); try again later");
+    }
+
+    private KontorException callerIsFull() {
+        return new KontorException(
+                Code.RATE_EXCEEDED,
+                "this caller has " + shared.perCaller
+                        + " live queries open already (http.limits.live-queries-per-caller); close one");
     }
 
     private boolean isOverLimit(Call call, int open) {
         return open > shared.perCaller && !call.rights().hasAll(Permission.Operation.READ);
     }
 
-    private static String callerOf(Call call) {
+    static String callerOf(Call call) {
         return Objects.requireNonNullElseGet(call.by(), () -> "address:" + AnonymousLimit.network(call.remote()));
     }
 
@@ -118,7 +166,7 @@ public final class LiveRoutes {
                 follow(call, stream, subscription);
             }
         } finally {
-            shared.byCaller.computeIfPresent(caller, (_, open) -> open == 1 ? null : open - 1);
+            uncount(caller);
         }
     }
 
@@ -126,8 +174,7 @@ public final class LiveRoutes {
         var sent = new byte[0];
         while (stream.open()) {
             var result = subscription.newest();
-            // After the result was taken, so that nothing that was written after a revocation is sent.
-            if (isReplaced || !isStillAllowed(call)) {
+            if (!maySend(call)) {
                 return;
             }
             if (result.status() != 200) {
@@ -142,7 +189,10 @@ public final class LiveRoutes {
         }
     }
 
-    private boolean isStillAllowed(Call call) {
-        return Principal.ANONYMOUS.equals(call.principal()) || shared.authenticator.isStillValid(call.bearerToken());
+    /** To be asked after a result was taken, so that nothing that was written after a revocation is sent. */
+    boolean maySend(Call call) {
+        return !isReplaced
+                && (Principal.ANONYMOUS.equals(call.principal())
+                        || shared.authenticator.isStillValid(call.bearerToken()));
     }
 }

@@ -1,11 +1,11 @@
 package kontor.ingress.routes.live;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import kontor.ingress.http.Reply;
 
 /** A request's place at a live query. It is taken before the response begins, because the first result decides its status. */
@@ -20,7 +20,7 @@ final class Subscription implements AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private volatile Runnable wake = evaluated::release;
 
-    Subscription(LiveQueries queries, LiveRead read, Supplier<Reply> evaluation) {
+    Subscription(LiveQueries queries, LiveRead read, Evaluation evaluation) {
         this.queries = queries;
         this.reader = queries.join(read, evaluation, () -> wake.run());
     }
@@ -45,6 +45,11 @@ final class Subscription implements AutoCloseable {
     boolean claim(Runnable stream) {
         wake = stream;
         return claimed.complete(true);
+    }
+
+    /** Returns the last response, once there is one that includes all writes before this subscription. */
+    Optional<LiveQuery.Result> latest() {
+        return Optional.of(reader.query().latest()).filter(result -> result.number() > reader.joinedAt());
     }
 
     LiveQuery.Result newest() {

@@ -53,7 +53,12 @@ public final class EventStream {
 
     /** Sends a keep-alive comment if one is due, then waits until the stream is woken or the poll interval ends. */
     public void await() throws IOException {
-        if (System.nanoTime() - lastWrite > KEEP_ALIVE.toNanos()) {
+        await(KEEP_ALIVE);
+    }
+
+    /** Like {@link #await()}, with a comment after another time of silence. */
+    public void await(Duration keepAlive) throws IOException {
+        if (System.nanoTime() - lastWrite > keepAlive.toNanos()) {
             comment("keep-alive");
         }
         if (!woken.get() && open()) {
@@ -75,7 +80,7 @@ public final class EventStream {
         write(Reconnection.delay());
     }
 
-    void comment(String text) throws IOException {
+    public void comment(String text) throws IOException {
         write(": " + text + "\n\n");
         out.flush();
     }

@@ -52,6 +52,15 @@ public final class EventStreams {
         }
     }
 
+    /** Takes a slot for something other than a stream, and returns whether one was free. */
+    public boolean takeSlot() {
+        return free.tryAcquire();
+    }
+
+    public void freeSlot() {
+        free.release();
+    }
+
     public boolean hasRoom() {
         return free.availablePermits() > 0;
     }

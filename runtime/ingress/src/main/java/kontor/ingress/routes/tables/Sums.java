@@ -1,6 +1,7 @@
 package kontor.ingress.routes.tables;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -20,8 +21,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.kernel.model.AmountCurrency;
+import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
 import kontor.kernel.text.TimeText;
@@ -33,9 +38,11 @@ import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
-/** Counts rows and adds up one of their fields: in all, by group and by period. Each currency has sums of its own. */
+/** Counts rows and adds up their fields: in all, by group, by period and by both. Each currency has sums of its own. */
 final class Sums implements Consumer<Subtotal> {
     static final int MAX_LINES = 10_000;
+
+    private static final int MAX_FIELDS = 10;
 
     private static final Set<Class<?>> DATED = Set.of(
             Instant.class,
@@ -45,8 +52,11 @@ final class Sums implements Consumer<Subtotal> {
             LocalDate.class,
             YearMonth.class);
     private static final Comparator<String> TEXT = Comparator.nullsLast(Comparator.naturalOrder());
-    private static final Comparator<Line> BY_KEY =
-            Comparator.comparing(Line::key, TEXT).thenComparing(Line::currency, TEXT);
+    private static final Comparator<Line> BY_KEY = Comparator.comparing(Line::period, TEXT)
+            .thenComparing(Line::key, TEXT)
+            .thenComparing(line -> String.valueOf(line.keys))
+            .thenComparing(Line::currency, TEXT)
+            .thenComparing(line -> String.valueOf(line.currencies));
     private static final Comparator<Line> LARGEST_FIRST = Comparator.comparing(Line::currency, TEXT)
             .thenComparing(Line::sum, Comparator.reverseOrder())
             .thenComparing(Line::count, Comparator.reverseOrder())
@@ -74,21 +84,25 @@ final class Sums implements Consumer<Subtotal> {
     /**
      * The sums that a caller asks for.
      *
-     * @param sum the field to add up; null only counts
-     * @param by the field whose values are the groups
+     * @param sum the fields to add up; without any, it only counts
+     * @param by the fields whose values are the groups
      * @param over the field whose dates decide the period
      * @param zone the zone in which an instant falls on a day
+     * @param cross whether each group is also added up in each period
      */
     record Asked(
-            @Nullable String sum,
-            @Nullable String by,
-            @Nullable String over,
-            Period per,
-            ZoneId zone) {}
+            List<String> sum, List<String> by, @Nullable String over, Period per, ZoneId zone, boolean cross) {}
 
     @Schema(name = "Sums", required = true)
-    record Result(List<Line> totals, List<Line> groups, List<Line> periods) {}
+    record Result(
+            List<Line> totals,
+            List<Line> groups,
+            List<Line> periods,
 
+            @Schema("With the parameter cross: each group in each period") @Omitted @Nullable
+            List<Line> cells) {}
+
+    /** Its key, currency and sum are those of the first fields. */
     @Schema(name = "Sum", required = true)
     record Line(
             @Schema("The group's value, or the period's first day") @Nullable
@@ -96,29 +110,63 @@ final class Sums implements Consumer<Subtotal> {
 
             @Nullable String currency,
             long count,
-            BigDecimal sum) {
-        Line plus(Line other) {
-            return new Line(key, currency, count + other.count, sum.add(other.sum));
+            BigDecimal sum,
+
+            @Schema("The first day of a cell's period; absent for rows without a date") @Omitted @Nullable
+            String period,
+
+            @Schema("The group's value by field, if by has several") @Omitted @Nullable
+            ObjectNode keys,
+
+            @Schema("The sum by field, if sum has several") @Omitted @Nullable
+            ObjectNode sums,
+
+            @Schema("The currency of each of those sums") @Omitted @Nullable
+            ObjectNode currencies) {}
+
+    private record Place(List<JsonNode> keys, @Nullable String period, List<JsonNode> currencies) {}
+
+    private record Amounts(long count, List<BigDecimal> sums) {
+        Amounts plus(Amounts other) {
+            return new Amounts(
+                    count + other.count,
+                    IntStream.range(0, sums.size())
+                            .mapToObj(i -> sums.get(i).add(other.sums.get(i)))
+                            .toList());
         }
     }
 
-    private record Place(@Nullable String key, @Nullable String currency) {}
-
     private final NounModel noun;
     private final Asked asked;
-    private final @Nullable AmountCurrency currencies;
-    private final Map<Place, Line> totals = new HashMap<>();
-    private final Map<Place, Line> groups = new HashMap<>();
-    private final Map<Place, Line> periods = new HashMap<>();
+    private final List<AmountCurrency> currencies;
+    private final List<String> currencyFields;
+    private final Map<Place, Amounts> totals = new HashMap<>();
+    private final Map<Place, Amounts> groups = new HashMap<>();
+    private final Map<Place, Amounts> periods = new HashMap<>();
+    private final Map<Place, Amounts> cells = new HashMap<>();
 
     /** Refused (KON-3430, KON-3431) if the noun has no suitable fields of these names. */
     Sums(NounModel noun, Asked asked) {
         this.noun = noun;
         this.asked = asked;
-        check(asked.sum, "is not numeric", Sums::isNumeric);
-        check(asked.by, "cannot be grouped by", Sums::isSingle);
+        if (Math.max(asked.sum.size(), asked.by.size()) > MAX_FIELDS) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER,
+                    "sum and by take up to " + MAX_FIELDS + " fields each; ask for the others in a second request");
+        }
+        if (asked.cross && (asked.by.isEmpty() || asked.over == null)) {
+            throw new KontorException(
+                    Code.INVALID_PARAMETER, "cross adds up each group in each period; give both by and over");
+        }
+        asked.sum.forEach(field -> check(field, "is not numeric", Sums::isNumeric));
+        asked.by.forEach(field -> check(field, "cannot be grouped by", Sums::isSingle));
         check(asked.over, "is no date", shape -> shape instanceof Shape.Time(var type) && DATED.contains(type));
-        currencies = asked.sum == null ? null : new AmountCurrency(noun, asked.sum);
+        currencies =
+                asked.sum.stream().map(field -> new AmountCurrency(noun, field)).toList();
+        currencyFields = currencies.stream()
+                .flatMap(one -> one.fields().stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean isNumeric(Shape shape) {
@@ -148,39 +196,47 @@ final class Sums implements Consumer<Subtotal> {
         return shape;
     }
 
-    /** Returns the subtotals to ask for. Their keys are the group, the currency's fields and the date. */
+    /** Returns the subtotals to ask for. Their keys are the group, the currencies' fields and the date. */
     Breakdown breakdown() {
         var keys = new ArrayList<Breakdown.Key>();
-        if (asked.by != null) {
-            keys.add(new Breakdown.Key(asked.by));
-        }
-        if (currencies != null) {
-            currencies.fields().forEach(field -> keys.add(new Breakdown.Key(field)));
-        }
+        Stream.concat(asked.by.stream(), currencyFields.stream()).forEach(field -> keys.add(new Breakdown.Key(field)));
         if (asked.over != null) {
             keys.add(new Breakdown.Key(asked.over, asked.zone));
         }
         return new Breakdown(
-                keys, asked.sum == null ? List.of() : List.of(new Breakdown.Measure(Breakdown.Kind.SUM, asked.sum)));
+                keys,
+                asked.sum.stream()
+                        .map(field -> new Breakdown.Measure(Breakdown.Kind.SUM, field))
+                        .toList());
     }
 
     @Override
     public void accept(Subtotal part) {
-        var sum = asked.sum == null ? null : part.measures().getFirst();
-        var amount = sum == null ? BigDecimal.ZERO : sum;
-        var currency = currency(part.keys());
-        add(totals, new Line(null, currency, part.rows(), amount));
-        if (asked.by != null) {
-            var group = Matching.text(shape(noun, asked.by), part.keys().getFirst());
-            add(groups, new Line(group, currency, part.rows(), amount));
+        var amounts = new Amounts(
+                part.rows(),
+                part.measures().stream()
+                        .map(sum -> sum == null ? BigDecimal.ZERO : sum)
+                        .toList());
+        var units = currenciesIn(part.keys());
+        var group = IntStream.range(0, asked.by.size())
+                .mapToObj(i -> Json.of(
+                        Matching.text(shape(noun, asked.by.get(i)), part.keys().get(i))))
+                .toList();
+        add(totals, new Place(List.of(), null, units), amounts);
+        if (!group.isEmpty()) {
+            add(groups, new Place(group, null, units), amounts);
         }
         if (asked.over != null) {
-            add(periods, new Line(period(part.keys().getLast(), asked.over), currency, part.rows(), amount));
+            var period = period(part.keys().getLast(), asked.over);
+            add(periods, new Place(List.of(Json.of(period)), null, units), amounts);
+            if (asked.cross) {
+                add(cells, new Place(group, period, units), amounts);
+            }
         }
     }
 
-    private static void add(Map<Place, Line> lines, Line line) {
-        lines.merge(new Place(line.key, line.currency), line, Line::plus);
+    private static void add(Map<Place, Amounts> lines, Place place, Amounts amounts) {
+        lines.merge(place, amounts, Amounts::plus);
         if (lines.size() > MAX_LINES) {
             throw new KontorException(
                     Code.TOO_MANY_GROUPS,
@@ -190,13 +246,10 @@ final class Sums implements Consumer<Subtotal> {
         }
     }
 
-    private @Nullable String currency(List<JsonNode> keys) {
-        if (currencies == null) {
-            return null;
-        }
-        var fields = currencies.fields();
-        int first = asked.by == null ? 0 : 1;
-        return currencies.in(field -> keys.get(first + fields.indexOf(field)));
+    private List<JsonNode> currenciesIn(List<JsonNode> keys) {
+        return currencies.stream()
+                .map(one -> Json.of(one.in(field -> keys.get(asked.by.size() + currencyFields.indexOf(field)))))
+                .toList();
     }
 
     private @Nullable String period(JsonNode value, String field) {
@@ -213,10 +266,42 @@ final class Sums implements Consumer<Subtotal> {
     }
 
     Result result() {
-        return new Result(sorted(totals, BY_KEY), sorted(groups, LARGEST_FIRST), sorted(periods, BY_KEY));
+        return new Result(
+                sorted(totals, BY_KEY),
+                sorted(groups, LARGEST_FIRST),
+                sorted(periods, BY_KEY),
+                asked.cross ? sorted(cells, BY_KEY) : null);
     }
 
-    private static List<Line> sorted(Map<Place, Line> lines, Comparator<Line> order) {
-        return lines.values().stream().sorted(order).toList();
+    private List<Line> sorted(Map<Place, Amounts> lines, Comparator<Line> order) {
+        return lines.entrySet().stream()
+                .map(line -> line(line.getKey(), line.getValue()))
+                .sorted(order)
+                .toList();
+    }
+
+    private Line line(Place place, Amounts amounts) {
+        return new Line(
+                first(place.keys),
+                first(place.currencies),
+                amounts.count,
+                amounts.sums.isEmpty() ? BigDecimal.ZERO : amounts.sums.getFirst(),
+                place.period,
+                several(asked.by, place.keys),
+                several(asked.sum, amounts.sums),
+                several(asked.sum, place.currencies));
+    }
+
+    private static @Nullable String first(List<JsonNode> texts) {
+        return texts.isEmpty() ? null : texts.getFirst().textValue();
+    }
+
+    private static @Nullable ObjectNode several(List<String> fields, List<?> values) {
+        if (values.size() < 2) {
+            return null;
+        }
+        var byField = Json.object();
+        IntStream.range(0, values.size()).forEach(i -> byField.set(fields.get(i), Json.of(values.get(i))));
+        return byField;
     }
 }

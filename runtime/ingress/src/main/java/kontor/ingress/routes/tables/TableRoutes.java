@@ -28,7 +28,11 @@ import kontor.ingress.http.Route;
 import kontor.ingress.http.UrlPaths;
 import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.VisibleRows;
-import kontor.ingress.routes.entities.DbRoutes;
+import kontor.ingress.routes.live.Evaluation;
+import kontor.ingress.routes.live.LiveRoutes;
+import kontor.ingress.routes.live.ParsedRead;
+import kontor.ingress.routes.references.ReferenceField;
+import kontor.ingress.routes.references.RowCondition;
 import kontor.kernel.access.Permission;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.JsonSchema;
@@ -38,6 +42,7 @@ import kontor.kernel.model.Shape.FieldShape;
 import kontor.kernel.policy.RowScope;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store.EntityRow;
+import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
 import kontor.node.transfer.WorkbookExport;
@@ -50,6 +55,7 @@ public final class TableRoutes {
     private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
     private final ApiContext context;
+    private final LiveRoutes live;
 
     @Schema(name = "Layout", required = true)
     record Layout(
@@ -69,7 +75,8 @@ public final class TableRoutes {
             @Schema("The JSON Schema of the fields that a policy lets the caller write") @Omitted @Nullable
             ObjectNode writable) {}
 
-    public TableRoutes(ApiContext context) {
+    public TableRoutes(ApiContext context, LiveRoutes live) {
+        this.live = live;
         this.context = context;
     }
 
@@ -79,11 +86,11 @@ public final class TableRoutes {
                 Route.get("/layouts/{noun}", "A noun's fields and references", Layout.class, this::layout, "entity"));
         var sums = new Route.Doc(
                 "Counts and sums of the matching rows, by currency",
-                List.of("where", "sum", "by", "over", "per", "zone"),
+                List.of("where", "sum", "by", "over", "per", "zone", "cross"),
                 null,
                 200,
                 Sums.Result.class);
-        routes.add(Route.of("GET", "/sums/{noun}", sums, this::sums));
+        routes.add(Route.of("GET", "/sums/{noun}", sums, live.handler(this::sums)));
         var workbook = new Route.Doc(
                 "The matching rows as an .xlsx file", List.of("where", "sort", "columns"), null, 200, null);
         routes.add(Route.of("GET", "/workbooks/{noun}", workbook, this::workbook));
@@ -96,11 +103,11 @@ public final class TableRoutes {
         var visible = context.rows(call);
         var noun = visible.noun();
         var references = new LinkedHashMap<String, String>();
-        Components.references(context.model(), noun).forEach((field, target) -> {
-            if (call.rights().seesRows(target.name())) {
-                references.put(field, target.name());
+        for (var field : ReferenceField.of(context.model(), noun)) {
+            if (call.rights().seesRows(field.target().name())) {
+                references.put(field.path(), field.target().name());
             }
-        });
+        }
         var writes = call.rights().has(Permission.noun(WRITE, noun.name()));
         var grants = call.rights().grants();
         var stored = visible.scope().stored();
@@ -121,20 +128,28 @@ public final class TableRoutes {
                                 : JsonSchema.forApi(writable.noun().shape())));
     }
 
-    private Reply sums(Call call) {
+    private ParsedRead sums(Call call) {
         var visible = context.rows(call);
         var query = call.query();
         var per = Objects.requireNonNullElse(query.choice("per", Sums.Period.class), Sums.Period.MONTH);
         var noun = visible.noun();
-        var asked =
-                new Sums.Asked(query.text("sum"), query.text("by"), query.text("over"), per, zone(query.text("zone")));
+        var asked = new Sums.Asked(
+                query.names("sum"),
+                query.names("by"),
+                query.text("over"),
+                per,
+                zone(query.text("zone")),
+                query.flag("cross"));
         var breakdown = new Sums(noun, asked).breakdown();
-        var needed = Stream.of("by", "over")
-                .map(query::text)
-                .filter(Objects::nonNull)
+        var needed = Stream.concat(asked.by().stream(), Stream.ofNullable(asked.over()))
                 .toList();
-        var sums = visible.total(DbRoutes.where(call, noun), needed, breakdown, () -> new Sums(noun, asked));
-        return Reply.json(200, sums.result());
+        var where = RowCondition.of(context, call, visible);
+        return new ParsedRead(
+                () -> where.describe(asked),
+                watch -> Reply.json(
+                        200,
+                        visible.total(where.resolve(watch), needed, breakdown, () -> new Sums(noun, asked))
+                                .result()));
     }
 
     private static ZoneId zone(@Nullable String name) {
@@ -150,14 +165,15 @@ public final class TableRoutes {
         var visible = context.rows(call);
         var noun = visible.noun();
         var columns = columns(noun, call.query().text("columns"));
-        long count = Futures.await(visible.count(DbRoutes.where(call, noun)));
+        var where = RowCondition.of(context, call, visible).resolve(Evaluation.Watch.NONE);
+        long count = Futures.await(visible.count(where));
         if (count > WorkbookExport.MAX_ROWS) {
             throw new KontorException(
                     Code.TOO_MANY_ROWS_TO_DOWNLOAD,
                     count + " rows match, and a sheet holds " + WorkbookExport.MAX_ROWS
                             + "; narrow the condition, or use ./kontor export --csv");
         }
-        var rows = rows(call, visible, row -> cells(row, columns));
+        var rows = rows(call, visible, where, row -> cells(row, columns));
         var shape = new Shape.Struct(Object.class, columns, false);
         return Reply.streamed(WORKBOOK, out -> WorkbookExport.writeAll(noun.name(), shape, rows, out))
                 .with(
@@ -182,9 +198,8 @@ public final class TableRoutes {
     }
 
     /** Returns the matching rows. The first page is read at once, so that a refusal precedes the reply. */
-    private static <T> Iterator<T> rows(Call call, VisibleRows visible, Function<EntityRow, T> as) {
+    private static <T> Iterator<T> rows(Call call, VisibleRows visible, Filter where, Function<EntityRow, T> as) {
         var noun = visible.noun();
-        var where = DbRoutes.where(call, noun);
         var sorts = Filters.sorts(call.query().text("sort"), noun);
         return new Iterator<>() {
             private Iterator<EntityRow> page = Collections.emptyIterator();

@@ -44,7 +44,7 @@ class LiveEvaluationTest {
     }
 
     private LiveQueries.Reader join(String key) {
-        return queries.join(new LiveRead(List.of(key), Set.of(TOPIC)), () -> take(replies), new Semaphore(0)::release);
+        return queries.join(new LiveRead(List.of(key), Set.of(TOPIC)), _ -> take(replies), new Semaphore(0)::release);
     }
 
     private static void await(BooleanSupplier condition) {
@@ -83,7 +83,7 @@ class LiveEvaluationTest {
         var reply = text("shared");
         answer(reader, reply);
 
-        try (var joined = new Subscription(queries, reader.query().read(), () -> text("own"))) {
+        try (var joined = new Subscription(queries, reader.query().read(), _ -> text("own"))) {
             assertThat(joined.first()).isSameAs(reply);
         }
         assertThat(queries.evaluations()).isEqualTo(1);
@@ -93,7 +93,7 @@ class LiveEvaluationTest {
     @Test
     void aFirstResultTakesATurnAndReportsAnUnavailableStore() {
         var read = new LiveRead(List.of("a"), Set.of(TOPIC));
-        try (var first = new Subscription(queries, read, () -> Problems.of(Code.NODE_UNAVAILABLE, "down"))) {
+        try (var first = new Subscription(queries, read, _ -> Problems.of(Code.NODE_UNAVAILABLE, "down"))) {
             assertThat(first.first().status()).isEqualTo(503);
             assertThat(queries.evaluations()).isPositive();
         }
