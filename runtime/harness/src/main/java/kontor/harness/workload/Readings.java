@@ -6,6 +6,7 @@ import static kontor.harness.load.Template.digits;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import kontor.harness.contender.Build;
 import kontor.harness.contender.Kontor;
 import kontor.harness.load.Http;
@@ -41,6 +42,38 @@ record Readings(long size) {
             kinds.put("sorted range of an index, " + PAGE + " rows", readings.range());
             Reads.measure(session, table, nodes, kinds, session.options.warmUp());
         }
+    }
+
+    /** {@code expand}: a page whose rows all refer to different meters, with and without those. */
+    static void expand(Session session, Table table) {
+        var readings = new Readings(session.options.size(USUAL_SIZE));
+        var build = session.buildsWithLimitedHeap().getFirst();
+        var folder = readings.dataset(session, table, build).folder();
+        try (var lineup = new Lineup(session)) {
+            var kontor = lineup.kontorIn(build, folder);
+            new Fill(session.report, kontor, 0, readings.meters())
+                    .rows("Meter", meter -> "{\"id\":\"m" + digits(meter) + "\",\"name\":\"Meter " + meter + "\"}");
+            var drivers = new LinkedHashMap<String, Driver>();
+            drivers.put(
+                    "with one expansion",
+                    Reads.driver(
+                            session,
+                            kontor,
+                            readings.page(
+                                    "&expand=meter",
+                                    row -> row.at("/expanded/meter/id").equals(row.at("/state/meter")))));
+            drivers.put("plain", Reads.driver(session, kontor, readings.page("", row -> !row.has("expanded"))));
+            Reads.compare(session, table, "a page of 100 rows", drivers);
+        }
+    }
+
+    private Traffic page(String parameters, Predicate<JsonNode> right) {
+        return traffic(
+                "/db/Reading?sort=amount&limit=100" + parameters + "&where="
+                        + where("{\"amount\":{\"$gte\":1" + SLOT + "}}"),
+                size,
+                (first, body) -> body.path("items").size() == Math.min(100, size - first)
+                        && body.path("items").valueStream().allMatch(right));
     }
 
     Dataset dataset(Session session, Table table, Build build) {

@@ -7,16 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.LongStream;
-import kontor.harness.contender.Job;
 import kontor.harness.contender.Kontor;
 import kontor.harness.load.Http;
-import kontor.harness.load.Load;
 import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
 import kontor.harness.report.Table;
@@ -90,9 +86,7 @@ final class Tenants {
                             readings,
                             meters,
                             meter -> page("&where=" + Http.encode("{\"meter\":\"" + meter + "\"}"), reader)));
-            drivers.values().forEach(driver -> driver.warmUp(1, session.options.warmUp() / drivers.size()));
-            measure(session, table, drivers);
-            drivers.forEach((name, driver) -> driver.checkResponses(name));
+            Reads.compare(session, table, "a tenant's " + PAGE + " rows", drivers);
         }
     }
 
@@ -111,19 +105,6 @@ final class Tenants {
                     return found.size() == readings.rowsOf(meter)
                             && found.stream().allMatch(meter(meter)::equals);
                 });
-        return new Driver(session, kontor, new Job(traffic, () -> 0, "reads", null));
-    }
-
-    private static void measure(Session session, Table table, Map<String, Driver> drivers) {
-        var names = List.copyOf(drivers.keySet());
-        for (int round = 0; round < session.options.rounds(); round++) {
-            for (var name : round % 2 == 0 ? names : names.reversed()) {
-                var driver = Objects.requireNonNull(drivers.get(name));
-                table.add(
-                        "a tenant's " + PAGE + " rows",
-                        name,
-                        driver.round(name + ", round " + (round + 1), Load.closed(1, session.options.round())));
-            }
-        }
+        return Reads.driver(session, kontor, traffic);
     }
 }

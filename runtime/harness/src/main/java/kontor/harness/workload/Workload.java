@@ -20,6 +20,7 @@ public enum Workload {
     EACH_1M(Sweep::run),
     IMPORT(Imports::run),
     QUERY(Readings::query),
+    EXPAND(Readings::expand),
     SEARCH(Search::run),
     TENANT(Tenants::run),
     LIVE(LiveQueries::run),
