@@ -20,6 +20,7 @@ install_tool() {
         # Only Debian's has ICU collations.
         postgresql) from_debian "$1" usr/lib/postgresql/15/bin/postgres postgresql-15 || from_conda "$1" bin/postgres ;;
         pgbouncer) from_debian "$1" usr/sbin/pgbouncer pgbouncer ;;
+        nginx) from_debian "$1" usr/sbin/nginx nginx ;;
         mariadb) from_debian "$1" usr/sbin/mariadbd mariadb-server-core ;;
         java17) from_conda "$1" lib/jvm/bin/java || from_debian "$1" 'usr/lib/jvm/java-17-*/bin/java' openjdk-17-jre-headless ;;
         # Debian's rclone, Gradle and Node.js are too old. Gradle's dependency would be another JDK.

@@ -8,7 +8,7 @@
 tools_folder="${XDG_CACHE_HOME:-${HOME:-}/.cache}/kontor/test-tools"
 
 all_tools() {
-    printf '%s\n' postgresql pgbouncer mariadb java17 rclone gradle promtool npm python3 chromium shellcheck perl git
+    printf '%s\n' postgresql pgbouncer mariadb nginx java17 rclone gradle promtool npm python3 chromium shellcheck perl git
     # The tests of failing and full disks run on Linux only.
     [[ "$OSTYPE" != linux* ]] || printf '%s\n' gcc prlimit
 }
@@ -38,6 +38,7 @@ tool_candidates() {
             on_path postgres
             ;;
         pgbouncer) on_path pgbouncer /usr/sbin/pgbouncer ;;
+        nginx) on_path nginx /usr/sbin/nginx ;;
         mariadb) on_path mariadbd /usr/sbin/mariadbd ;;
         java17)
             printf '%s/bin/java\n' /usr/lib/jvm/* "${HOME:-}"/{.sdkman/candidates/java,.jdks}/* \
@@ -60,6 +61,7 @@ tool_works() {
         # The tests run on the oldest version that Kontor supports.
         postgresql) [[ "$(as_server_user "$2" --version)" == *") 15."* && -x "${2%/*}/initdb" && -x "${2%/*}/pg_basebackup" ]] ;;
         pgbouncer) as_server_user "$2" --version ;;
+        nginx) "$2" -v ;;
         java17) grep '^JAVA_VERSION="17[."]' "${2%/bin/java}/release" ;;
         rclone) [[ "$("$2" serve s3 --help)" == *--auth-key* ]] ;;
         gradle) printf '%s\n' "$(dirname "$(readlink -f "$2")")"/../{,libexec/}lib/gradle-core-*.jar | grep -E 'core-(9\.[1-9]|[1-9][0-9]\.)' ;;

@@ -1,12 +1,14 @@
 // The page never names its customer: the policy in EcommerceBusiness selects the rows by the caller's claims.
 
+import { connect } from "./kontor-client/index.js";
+
 const element = (selector) => document.querySelector(selector);
-const address = (path) => element("meta[name=kontor]").content + path;
 const money = new Intl.NumberFormat("en", { style: "currency", currency: "EUR" });
 const tell = (text) => (element("#notice").textContent = text);
 const action = (textContent, onclick) => Object.assign(document.createElement("button"), { type: "button", textContent, onclick });
 const icon = (className, ariaLabel, onclick) => Object.assign(action("", onclick), { className, ariaLabel, title: ariaLabel });
 
+let kontor;
 let products = [];
 const quantities = new Map();
 /** The shop places one order for each id, so an unchanged cart can safely be sent again. */
@@ -15,37 +17,24 @@ let cartId;
 /** Tokens expire, so each request asks again. With an identity provider, call its library here, which renews them. */
 const currentToken = async () => element("#token").value.trim();
 
-/** Calls show with each result of a live query. EventSource cannot send a token, so this reads the stream with fetch. */
-async function live(path, show) {
-  for (;;) {
-    // A page that the browser keeps for its back button would hold two of the six connections to the node.
-    const leaving = new AbortController();
-    addEventListener("pagehide", () => leaving.abort(), { once: true });
-    try {
-      const headers = { Authorization: `Bearer ${await currentToken()}`, Accept: "text/event-stream" };
-      const response = await fetch(address(path), { headers, signal: leaving.signal });
-      if (response.status === 401 || response.status === 403) return (await response.json()).detail;
-      if (response.ok) await readEvents(response, show);
-    } catch {
-      // The node is restarting or unreachable.
-    }
-    element("#state").textContent = "Reconnecting …";
-    await new Promise((resolve) => setTimeout(resolve, 500 + 4000 * Math.random()));
-  }
+function signOut(reason) {
+  kontor.close();
+  sessionStorage.removeItem("token");
+  element("#state").textContent = reason ? `Signed out: ${reason}` : "";
+  element("main").hidden = true;
+  element("#sign-in").hidden = false;
+  showOrders({ items: [] });
+  quantities.clear();
+  element("output").textContent = "";
+  for (const form of document.forms) form.reset();
+  tell("");
 }
 
-async function readEvents(response, show) {
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = "";
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    const events = (rest + chunk.value).split("\n\n");
-    rest = events.pop();
-    const newest = events.findLast((event) => event.startsWith("data: "));
-    if (newest) {
-      element("#state").textContent = "Live";
-      show(JSON.parse(newest.slice("data: ".length)));
-    }
-  }
+function showConnection(queries) {
+  const states = queries.map((query) => query.current());
+  const refused = states.find(({ status }) => status === "failed");
+  if (refused) signOut(refused.error.detail);
+  else element("#state").textContent = states.every(({ status }) => status === "live") ? "Live" : "Connecting …";
 }
 
 function fill(selector, rows, empty) {
@@ -66,7 +55,8 @@ function status(order) {
 }
 
 function showOrders({ items }) {
-  const line = ({ state }) => [state.id, state.items.map((item) => `${item.quantity} × ${item.product}`).join(", "), status(state), money.format(state.total)];
+  const goods = ({ state, expanded }) => state.items.map((item, i) => `${item.quantity} × ${expanded["items.product"][i]?.state.name ?? item.product}`);
+  const line = (order) => [order.id, goods(order).join(", "), status(order.state), money.format(order.state.total)];
   fill("#orders", items.map(line), "You have no orders yet.");
 }
 
@@ -78,17 +68,17 @@ function showStock({ items }) {
 }
 
 const lines = () => products.map((product) => ({ ...product, quantity: quantities.get(product.id) })).filter((line) => line.quantity > 0);
-const total = () => Number(lines().reduce((sum, line) => sum + line.price * line.quantity, 0).toFixed(6));
+const total = () => Number(lines().reduce((sum, line) => sum + Number(line.price) * line.quantity, 0).toFixed(6));
 
 function add(product, units) {
-  quantities.set(product.id, Math.min(product.inventory, (quantities.get(product.id) ?? 0) + units));
+  quantities.set(product.id, Math.min(Number(product.inventory), (quantities.get(product.id) ?? 0) + units));
   cartId = crypto.randomUUID();
   showCart();
 }
 
 function showCart() {
   const fewer = (line) => icon("fewer", `Remove one ${line.name}`, () => add(line, -1));
-  fill("#cart", lines().map((line) => [line.name, [line.quantity, fewer(line)], money.format(line.price * line.quantity)]), "");
+  fill("#cart", lines().map((line) => [line.name, [line.quantity, fewer(line)], money.format(Number(line.price) * line.quantity)]), "");
   element("#total").textContent = money.format(total());
   element("#checkout").hidden = !lines().length;
 }
@@ -97,19 +87,12 @@ function showCart() {
 async function send(verb, payload) {
   tell("");
   try {
-    const response = await fetch(address(`/verbs/${verb}`), {
-      method: "POST",
-      headers: { Authorization: `Bearer ${await currentToken()}`, "Content-Type": "application/json", "Idempotency-Key": crypto.randomUUID() },
-      body: JSON.stringify(payload),
-    });
-    const answer = await response.json();
-    if (answer.result) return answer.result;
-    if (response.status === 202) tell("We have your request, and need more time for it.");
+    return await kontor.ask(verb, payload);
+  } catch (error) {
+    if (error.mayHaveTakenEffect) tell("The shop has not answered yet. Please look at your orders before you try again.");
     // Only the refusals of the shop's rules are written for customers.
-    else if (answer.code === "KON-2500") tell(`Sorry, ${answer.detail}.`);
-    else tell(response.status === 403 ? "Your account may not do that. To order, it needs a verified mail address." : "Sorry, that did not work. Please try again.");
-  } catch {
-    tell("The shop cannot be reached. Please try again.");
+    else if (error.code === "KON-2500") tell(`Sorry, ${error.detail}.`);
+    else tell(error.status === 403 ? "Your account may not do that. To order, it needs a verified mail address." : "Sorry, that did not work. Please try again.");
   }
 }
 
@@ -141,22 +124,15 @@ element("#sign-in").onsubmit = async (event) => {
   element("#sign-in").hidden = true;
   element("main").hidden = false;
   sessionStorage.setItem("token", await currentToken());
-  const [refusal] = await Promise.all([live("/db/Order?sort=-createdAt&limit=20", showOrders), live("/db/Product?sort=name&limit=50", showStock)]);
-  sessionStorage.removeItem("token");
-  element("#state").textContent = `Signed out: ${refusal}`;
-  element("main").hidden = true;
-  element("#sign-in").hidden = false;
-  showOrders({ items: [] });
-  quantities.clear();
-  element("output").textContent = "";
-  for (const form of document.forms) form.reset();
-  tell("");
+  kontor = connect({ url: element("meta[name=kontor]").content, token: currentToken });
+  const orders = kontor.live.Order.list({ sort: "-createdAt", limit: 20, expand: ["items.product"] });
+  const stock = kontor.live.Product.list({ sort: "name", limit: 50 });
+  orders.subscribe(({ data }) => data && showOrders(data));
+  stock.subscribe(({ data }) => data && showStock(data));
+  for (const query of [orders, stock]) query.subscribe(() => showConnection([orders, stock]));
 };
 
-element("#sign-out").onclick = () => {
-  sessionStorage.removeItem("token");
-  location.reload();
-};
+element("#sign-out").onclick = () => signOut();
 
 // The customer stays signed in on the way to the payment page and back, until the tab is closed.
 element("#token").value = sessionStorage.getItem("token");

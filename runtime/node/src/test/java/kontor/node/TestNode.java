@@ -26,7 +26,7 @@ public final class TestNode implements AutoCloseable {
             var file = environment.get("KONTOR_CONF");
             var config = NodeConfig.load(file == null ? null : Path.of(file), environment)
                     .withData(folder)
-                    .withPort(0);
+                    .withPort(Integer.parseInt(environment.getOrDefault("KONTOR_HTTP_PORT", "0")));
             this.node = KontorNode.start(config, businesses);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

@@ -60,6 +60,7 @@ public final class Commands {
                 new CheckCommand(),
                 new BacktestCommand(),
                 new ForecastCommand(),
+                new ClientCommand(),
                 new NewCommand(),
                 new DevCommand(),
                 new CompletionCommand());

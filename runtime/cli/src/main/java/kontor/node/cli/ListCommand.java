@@ -52,7 +52,7 @@ final class ListCommand extends ListingCommand {
             paramLabel = "JSON",
             description =
                     "Only matching rows, such as {\"status\":\"trial\"}. The operators are $eq $ne $gt $gte $lt $lte"
-                            + " $in $nin $exists $startsWith $contains $matches $and $or $not.")
+                            + " $in $nin $exists $startsWith $contains $matches $words $and $or $not.")
     private @Nullable String where;
 
     @Option(names = "--sort", paramLabel = "FIELDS", description = "Sort by these fields, such as -views,name.")

@@ -157,4 +157,33 @@ class PolicyCommandsTest {
                     .isEqualTo(200);
         }
     }
+
+    @Test
+    void aClientHasOnlyWhatItsRoleMayUseAndReplacesOnlyItsOwnFiles(@TempDir Path project) throws IOException {
+        var client = project.resolve("src/my client");
+        assertThat(run(Ticketing.ROOT, "client", "--typescript", client.toString())
+                        .exit())
+                .isZero();
+        assertThat(client.resolve("schema.d.ts")).content().contains("margin", "Booking.hold");
+
+        assertThat(run(Ticketing.ROOT, "client", "--typescript", client.toString(), "--role", "anyone")
+                        .out())
+                .contains("1 noun and 1 verb");
+        assertThat(client.resolve("schema.d.ts"))
+                .content()
+                .contains("Show.like")
+                .doesNotContain("margin", "Booking");
+
+        var own = Files.writeString(project.resolve("package.json"), "{}");
+        assertThat(run(Ticketing.ROOT, "client", "--typescript", project.toString())
+                        .err())
+                .contains("KON-1887");
+        assertThat(own).hasContent("{}");
+        assertThat(run(Ticketing.ROOT, "client", "--typescript", client.toString(), "--role", "staf")
+                        .err())
+                .contains("staff");
+        assertThat(run(site.buyer("ada").key(), "client", "--typescript", client.toString(), "--role", "staff")
+                        .err())
+                .contains("KON-1650");
+    }
 }

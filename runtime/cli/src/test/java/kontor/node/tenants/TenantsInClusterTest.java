@@ -109,8 +109,34 @@ class TenantsInClusterTest {
         assertThat(staff.get("/db/Show" + where("{'title':{'$matches':'SOIREE'}}"))
                         .each("id"))
                 .hasSize(SHOWS - 1);
+        referencesAreFollowed(other, staff, foreign);
         assertThat(other.key("nobody", "'staff'", "{}").get("/db/Booking/count").at("/count"))
                 .isEqualTo("0");
+    }
+
+    private static void referencesAreFollowed(Ticketing other, Caller staff, String foreign) {
+        for (var show : List.of("s1", "s2", foreign)) {
+            other.create(
+                    "Booking",
+                    "{'id':'of-%1$s','buyer':'none','organiser':'jazz','show':'%1$s','seats':2}".formatted(show));
+        }
+        // No store can have a row with an empty id.
+        other.create("Booking", "{'id':'odd','buyer':'odd','organiser':'','show':'none','seats':1}");
+        assertThat(other.root().get("/db/Booking/odd?expand=organiser").at("/expanded/organiser"))
+                .isEqualTo("null");
+        assertThat(staff.get("/db/Booking" + where("{'buyer':'none','show.left':{'$ne':3}}"))
+                        .each("id"))
+                .containsExactly("of-s2", "of-" + foreign);
+        try (var list = new Live(staff, "/db/Booking" + where("{'buyer':'none'}") + "&expand=show");
+                var sums = new Live(
+                        staff,
+                        "/sums/Booking" + where("{'show.left':4}")
+                                + "&sum=seats,version&by=show,buyer&over=createdAt&cross")) {
+            assertThat(list.next().findValuesAsText("title")).containsExactly("Soirée 1");
+            other.root().send("PATCH", "/db/Show/s1", "{'left':4}");
+            list.await("/items/0/expanded/show/state/left", "4");
+            sums.await("/cells/0/sums/seats", "2");
+        }
     }
 
     private static void branchesStandOrFallWithTheirParent(Ticketing node) {

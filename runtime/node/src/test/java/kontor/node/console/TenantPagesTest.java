@@ -20,6 +20,7 @@ import kontor.client.KontorClient;
 import kontor.examples.shop.EcommerceBusiness;
 import kontor.examples.vocabulary.$;
 import kontor.examples.vocabulary.Order;
+import kontor.node.Npm;
 import kontor.node.TestNode;
 import kontor.node.access.Caller;
 import kontor.node.policy.Ticketing;
@@ -44,13 +45,13 @@ class TenantPagesTest {
         this.console = console;
     }
 
-    private static void screenshot(Page page, String name) {
+    static void screenshot(Page page, String name) {
         page.screenshot(new Page.ScreenshotOptions()
                 .setFullPage(true)
                 .setPath(Path.of("target", "screenshots", name + ".png")));
     }
 
-    private static void checkOut(Caller staff, String cart, String customer, int lamps) {
+    static void checkOut(Caller staff, String cart, String customer, int lamps) {
         var sent = staff.post("/verbs/Cart.checkout", """
                 {'id':'%s','customer':{'id':'%s','email':'%s@example.com'},'items':[{'product':'lamp','quantity':%d}],'total':%d,
                  'shippingAddress':{'name':'A','street1':'1 Main St','city':'Boston','state':'MA','zip':'02110','country':'US'}}""".formatted(cart, customer, customer, lamps, 30 * lamps));
@@ -77,7 +78,7 @@ class TenantPagesTest {
             var key = staff.post("/keys", "{'name':'ada','roles':['customer'],'claims':{'sub':'ada'}}")
                     .at("/key");
             var page = window.page();
-            copyPage(served, node);
+            copyPage(served, node.url());
             page.navigate("/");
             page.getByLabel("Your token or key").fill(key);
             button(page, "Sign in").click();
@@ -86,7 +87,8 @@ class TenantPagesTest {
             checkOut(staff, "cart-of-bob", "bob", 5);
             checkOut(staff, "cart-17", "ada", 2);
 
-            assertThat(page.locator("#orders td")).hasText(new String[] {"cart-17", "2 × lamp", "shipped", "€60.00"});
+            assertThat(page.locator("#orders td"))
+                    .hasText(new String[] {"cart-17", "2 × Desk lamp", "shipped", "€60.00"});
             assertThat(page.locator("#stock td")).hasText(new String[] {
                 "<b>Terracotta</b> planter", "€34.00", "sold out", "Desk lamp", "€30.00", "33"
             });
@@ -114,11 +116,12 @@ class TenantPagesTest {
         }
     }
 
-    private static void copyPage(Path served, TestNode node) throws IOException {
+    static void copyPage(Path served, String node) throws IOException {
+        Npm.copyFiles(SHOP_PAGE.resolve("kontor-client"), Files.createDirectory(served.resolve("kontor-client")));
         for (var file : List.of("index.html", "shop.js")) {
             Files.writeString(
                     served.resolve(file),
-                    Files.readString(SHOP_PAGE.resolve(file)).replace("http://127.0.0.1:8080", node.url()));
+                    Files.readString(SHOP_PAGE.resolve(file)).replace("http://127.0.0.1:8080", node));
         }
     }
 
@@ -127,7 +130,11 @@ class TenantPagesTest {
                 "/keys",
                 "{'name':'%1$s','roles':['customer'],'claims':{'sub':'%1$s','email':'%1$s@example.com'}}"
                         .formatted(customer));
-        page.getByLabel("Your token or key").fill(key.at("/key"));
+        fillCart(page, key.at("/key"));
+    }
+
+    static void fillCart(Page page, String token) {
+        page.getByLabel("Your token or key").fill(token);
         button(page, "Sign in").click();
         assertThat(page.locator("#state")).hasText("Live");
         button(page, "Add Desk lamp").click();

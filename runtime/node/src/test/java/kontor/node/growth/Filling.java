@@ -18,7 +18,7 @@ record Filling(Site site, int from, int to) {
 
     private static final Map<String, String> ROWS = Map.of(
             "Person", "{'id':'p#','email':'p#@example.com'}",
-            "Essay", "{'id':'a#','text':'tea number #'}",
+            "Essay", "{'id':'a#','text':'tea number #','sale':'s#'}",
             "Invoice", "{'id':'i#','account':'c#','amount':9,'items':[],'status':'open'}",
             "Payment", "{'id':'p#','account':'c#','order':'o#','amount':9,'status':'succeeded'}",
             "Task", "{'id':'t#','kind':'sale','title':'Sell?','state':'open'}",

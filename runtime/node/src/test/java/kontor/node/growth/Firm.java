@@ -93,7 +93,9 @@ final class Firm {
     private static final Sources SOURCES = Sources.of("firm", "Firm")
             .type("firm.Firm", RULES)
             .type("firm.Person", "@Noun public record Person(String id, @Personal @Unique @Nullable String email) {}")
-            .type("firm.Essay", "@Noun public record Essay(String id, @Searchable String text) {}")
+            .type(
+                    "firm.Essay",
+                    "@Noun public record Essay(String id, @Searchable String text, @Indexed @Nullable String sale) {}")
             .type(
                     "firm.Ware",
                     "@Noun public record Ware(String id, long stock) { @Verb public record Sell(String id, int times) {} }")

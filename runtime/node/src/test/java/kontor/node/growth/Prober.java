@@ -109,6 +109,13 @@ final class Prober {
                         assertThat(live.status()).as(live.line()).isEqualTo(200);
                     }
                 };
+            case String _
+            when probe.text().startsWith("POST /live ") ->
+                () -> {
+                    try (var live = new Live(site.root(), "/live", probe.rest().split(" ", 2)[1])) {
+                        assertThat(live.line()).contains("\"result\"");
+                    }
+                };
             case "CLERK", "SESSION" ->
                 request(site.root().with(fixtures.value(probe.kind())), fixtures.fill(probe.rest()));
             default -> request(site.root(), fixtures.fill(probe.text()));

@@ -31,10 +31,19 @@ public final class Live implements AutoCloseable {
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
     public Live(Caller caller, String path) {
+        this(caller, path, "");
+    }
+
+    /** Posts a body that is written with single quotes, unless it is empty. */
+    public Live(Caller caller, String path, String body) {
         var request = HttpRequest.newBuilder(URI.create(caller.url() + path))
                 .version(HttpClient.Version.HTTP_1_1)
                 .timeout(Patience.USUAL)
                 .header("Accept", "text/event-stream");
+        if (!body.isEmpty()) {
+            request.header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        }
         if (!caller.key().isEmpty()) {
             request.header("Authorization", "Bearer " + caller.key());
         }

@@ -70,11 +70,35 @@ final class RandomRequests {
                         .forEach(method -> requests.add(
                                 request(method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue()))));
         requests.addAll(requests.stream()
-                .filter(request -> request.operation().matches("GET /db/\\w+(/count|/\\{id})?"))
+                .filter(request -> request.operation().matches("GET /(db|sums)/\\w+(/count|/\\{id})?"))
                 .map(request -> new Request("LIVE " + request.operation(), "GET", request.path(), "", List.of()))
                 .toList());
         requests.add(new Request("GET /openapi.json", "GET", "/openapi.json", "", List.of()));
+        requests.addAll(ofScreens());
         return requests;
+    }
+
+    /** Chance alone would seldom draw these in a form that succeeds. The caller's bookings also refer to the other tenant's shows. */
+    private List<Request> ofScreens() {
+        var expanded = "/db/Booking?expand=" + one(List.of("show", "show,buyer", "show.venue", "show.organiser"));
+        var test = one(List.of(
+                "'show.left':{'$gt':#}",
+                "'show.margin':{'$not':{'$lte':#}}",
+                "'show.id':null",
+                "'show.title':{'$words':'3 secre'}"));
+        var where = Ticketing.where("{" + test.replace("#", Integer.toString(random.nextInt(100))) + "}");
+        var through = one(List.of("/db/Booking", "/db/Booking/count", "/sums/Booking")) + where;
+        var sums = one(List.of("/sums/Booking?sum=seats,version&by=show,buyer", "/sums/Show?sum=left,margin&by=title"));
+        return List.of(
+                new Request("expansion", "GET", expanded, "", List.of()),
+                new Request("condition through a reference", "GET", through, "", List.of()),
+                new Request("LIVE sums", "GET", sums, "", List.of()),
+                new Request(
+                        "LIVE shared stream",
+                        "POST",
+                        "/live",
+                        "{'queries':{'q':'" + one(List.of(expanded, through, sums)) + "'}}",
+                        List.of()));
     }
 
     List<Request> ofTools(JsonNode tools) {
@@ -145,7 +169,7 @@ final class RandomRequests {
             case "where" -> condition(2);
             case "sort" -> Json.of(one(List.of("", "-")) + one(FIELDS));
             case "sum" -> Json.of(one(List.of("margin", "left", "seats")));
-            case "by", "columns" -> Json.of(one(FIELDS));
+            case "by", "columns", "expand" -> Json.of(one(FIELDS));
             case "cursor" -> Json.of(random.nextBoolean() ? "1" : (1 + random.nextInt(2)) + "." + id(false));
             case "at" -> Json.of("2999-01-01T00:00:00Z");
             case "slug", "_id" -> Json.of("new" + drawn++);

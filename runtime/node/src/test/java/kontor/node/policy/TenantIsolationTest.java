@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -133,6 +134,10 @@ class TenantIsolationTest {
                             "PATCH /db/Show/{id}",
                             "MCP list_Booking",
                             "LIVE GET /db/Show",
+                            "expansion",
+                            "condition through a reference",
+                            "LIVE sums",
+                            "LIVE shared stream",
                             "POST /files");
         }
     }
@@ -165,6 +170,24 @@ class TenantIsolationTest {
     @ValueSource(strings = {"leaks-rows", "leaks-a-field", "leaks-a-file", "leaks-ids", "read:Show"})
     void aPlantedLeakIsNoticed(String role) {
         compare(SEED, role, request -> request.method().equals("GET"), () -> !differences.isEmpty());
+
+        assertThat(differences).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leaks-behind-a-reference, expansion",
+        "leaks-behind-a-reference, condition through a reference",
+        "leaks-rows, LIVE sums",
+        "leaks-behind-a-reference, LIVE shared stream"
+    })
+    void aPlantedLeakIsNoticedByOneKindOfReadAlone(String role, String operation) {
+        compare(
+                SEED,
+                role,
+                request ->
+                        request.operation().equals(operation) && !request.path().startsWith("/sums/Show"),
+                () -> !differences.isEmpty());
 
         assertThat(differences).isNotEmpty();
     }

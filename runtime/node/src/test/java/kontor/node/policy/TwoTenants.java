@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -30,6 +31,7 @@ final class TwoTenants implements AutoCloseable {
             final Policy fields = Policy.forRole("leaks-a-field").reads($.Show, where($.Show.published.is(true))).only($.Show.margin);
             final Policy files = Policy.forRole("leaks-a-file").reads($.Show, where($.Show.published.is(true))).only($.Show.contract);
             final Policy ids = Policy.forRole("leaks-ids").reads($.Scan).only();
+            final Policy behind = Policy.forRole("leaks-behind-a-reference").reads($.Booking).whose($.Booking.organiser, "org").reads($.Show);
             """)
             // A new venue becomes searchable a moment after its write, and so not at the same request on both nodes.
             .edit(".writes($.Venue)", ".reads($.Venue)");
@@ -51,6 +53,11 @@ final class TwoTenants implements AutoCloseable {
                     "Show",
                     "{'id':'p%d','organiser':'rock','title':'Public','published':true,'left':50,'margin':%d,'notes':'SECRET-%d','contract':'%s'}"
                             .formatted(i, random.nextInt(100), random.nextInt(9), foreignFile));
+            for (var show : List.of("p" + i, "b" + i)) {
+                site.create(
+                        "Booking",
+                        "{'id':'a-%1$s','buyer':'a0','organiser':'jazz','show':'%1$s','seats':1}".formatted(show));
+            }
             // Half of the other tenant's ids exist on one node only.
             if (i % 2 == 0 || i % 4 == 1 + 2 * (seed % 2)) {
                 addRows("b" + i, "rock", random, "SECRET");
@@ -141,7 +148,7 @@ final class TwoTenants implements AutoCloseable {
 
     // The log's stream sends nothing at first.
     private static String firstOfStream(Caller caller, Request request) {
-        try (var live = new Live(caller, request.path())) {
+        try (var live = new Live(caller, request.path(), request.body())) {
             var first = live.status() == 200 && request.path().startsWith("/events") ? "" : live.line();
             return live.status() + " " + INCIDENTAL.matcher(first).replaceAll("…");
         }

@@ -1,0 +1,114 @@
+import { KontorError, NO_ANSWER } from "./errors.js";
+import { write } from "./json.js";
+import { LiveQueries } from "./live.js";
+import { readsOf } from "./reads.js";
+import { call, randomKey } from "./requests.js";
+import { nouns, verbs } from "./schema.js";
+import { Tokens } from "./tokens.js";
+
+/** Proxies commonly refuse a request line of 8 KiB. */
+const LONGEST_PATH = 6000;
+
+/**
+ * @typedef {import("./requests.js").Node} Node
+ * @typedef {import("./reads.js").Query} Query
+ * @typedef {import("./index.js").ChangeOptions} Options
+ */
+
+/** @param {Node} node @param {string} noun */
+function table(node, noun) {
+  const reads = readsOf(noun);
+  const shape = `@${noun}`;
+  const rows = `/db/${encodeURIComponent(noun)}`;
+
+  /** @param {ReturnType<typeof reads.list>} read @param {Options} options */
+  async function get({ path, long, convert }, { signal } = {}) {
+    return convert(await call(node, long && path.length > LONGEST_PATH ? { method: "POST", ...long, signal } : { method: "GET", path, signal }));
+  }
+
+  /** @param {string} id */
+  function entity(id) {
+    if (typeof id !== "string" || /^\.{0,2}$/.test(id)) throw new TypeError(`the id of a ${noun} is "${id}", which cannot be part of a URL`);
+    return `${rows}/id/${encodeURIComponent(id)}`;
+  }
+
+  /** @param {string} method @param {string} path @param {string | undefined} body @param {Options} options */
+  async function change(method, path, body, { key, version, signal } = {}) {
+    return (await call(node, { method, path, body, key: key ?? randomKey(), version, signal, waits: true })).as({ state: shape });
+  }
+
+  return {
+    /** @param {Query} [query] @param {Options} [options] */
+    list: async (query, options) => get(reads.list(query), options),
+    /** @param {string} id @param {Query} [query] @param {Options} [options] */
+    get: async (id, query, options) => get(reads.get(id, query), options),
+    /** @param {Query} [query] @param {Options} [options] */
+    count: async (query, options) => get(reads.count(query), options),
+    /** @param {Query} [query] @param {Options} [options] */
+    sums: async (query, options) => get(reads.sums(query), options),
+    /** @param {Query} [query] @param {Options} [options] */
+    async *all({ pageSize, ...query } = {}, options = {}) {
+      let cursor = null;
+      do {
+        const page = await get(reads.list({ ...query, limit: pageSize, cursor }), options);
+        yield* page.items;
+        cursor = /** @type {string | null} */ (page.cursor);
+      } while (cursor);
+    },
+    /** @param {object} state @param {Options} [options] */
+    create: async (state, options) => change("POST", rows, write(state, shape), options),
+    /** @param {string} id @param {object} changes @param {Options} [options] */
+    update: async (id, changes, options) => change("PATCH", entity(id), write(changes, shape), options),
+    /** @param {string} id @param {Options} [options] */
+    delete: async (id, options) => void (await change("DELETE", entity(id), undefined, options)),
+  };
+}
+
+/** @param {LiveQueries} live @param {string} noun */
+function liveTable(live, noun) {
+  /** @type {[string, (...given: any[]) => import("./live.js").Read][]} */
+  const reads = Object.entries(readsOf(noun));
+  return Object.fromEntries(reads.map(([kind, read]) => [kind, (/** @type {unknown[]} */ ...given) => live.of(kind, read(...given))]));
+}
+
+/** @param {string} url */
+function address(url) {
+  const isOfPage = typeof location !== "undefined" && /^\/[^?#]*$/.test(url);
+  if (!isOfPage && !/^https?:\/\/[^@?#]+$/i.test(url?.trim())) throw new TypeError("expected a url such as https://example.com/kontor, without a user or a query");
+  return url.trim().replace(/\/+$/, "");
+}
+
+/** @param {import("./index.js").Options} options */
+export function connect({ url, token, timeout = 60_000, liveWhenHidden = false, fetch }) {
+  /** @type {Node} */
+  const node = { url: address(url), fetch: (...given) => (fetch ?? globalThis.fetch)(...given), tokens: new Tokens(token), timeout, calls: new Set(), isClosed: false };
+  const live = new LiveQueries(node, liveWhenHidden);
+
+  /** @param {string} verb @param {object} payload @param {boolean} waits @param {Options} options */
+  const post = (verb, payload, waits, { key, signal } = {}) =>
+    call(node, { method: "POST", path: `/verbs/${encodeURIComponent(verb)}`, body: write(payload, verbs[verb]?.payload), key: key ?? randomKey(), signal, waits });
+
+  return {
+    db: Object.fromEntries(Object.keys(nouns).map((noun) => [noun, table(node, noun)])),
+    live: Object.fromEntries(Object.keys(nouns).map((noun) => [noun, liveTable(live, noun)])),
+    /** @param {string} verb @param {object} payload @param {Options} [options] */
+    async send(verb, payload, options) {
+      const { id, duplicate } = (await post(verb, payload, false, options)).value;
+      return { id, duplicate };
+    },
+    /** @param {string} command @param {object} payload @param {Options} [options] */
+    async ask(command, payload, options) {
+      const key = options?.key ?? randomKey();
+      const done = await post(command, payload, true, { ...options, key });
+      if ("result" in done.value) return done.at("result").as(verbs[command]?.reply);
+      const error = [done.value, ...(done.value.runs ?? [])].find((one) => one.error)?.error;
+      const detail = `${command} was accepted, but has no reply${error ? `: ${error.detail}` : ""}`;
+      throw Object.assign(new KontorError({ code: error?.code ?? NO_ANSWER, detail, status: 200 }), { key, mayHaveTakenEffect: true });
+    },
+    close() {
+      node.isClosed = true;
+      node.calls.forEach((one) => one.abort());
+      live.close();
+    },
+  };
+}

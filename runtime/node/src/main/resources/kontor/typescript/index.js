@@ -1,0 +1,2 @@
+export { connect } from "./client.js";
+export { KontorError } from "./errors.js";

@@ -1,0 +1,137 @@
+// Runs against the node of TypeScriptClientTest. The faults of a network are added by wrapping fetch.
+
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { connect, KontorError, type Live, type LiveState, type Options } from "./kontor-client/index.js";
+
+const { KONTOR_URL: url = "", KONTOR_KEY: key = "" } = process.env;
+const loan = (id: string) => ({ id, borrower: "ada", guarantors: [], status: "open", amount: "100.00", fee: 0, currency: "CHF", cents: 0 }) as const;
+
+function client(t: TestContext, options: Partial<Options> = {}) {
+  const kontor = connect({ url, token: key, ...options });
+  t.after(kontor.close);
+  return kontor;
+}
+
+/** The query stays subscribed until its client is closed. */
+const until = <T>(query: Live<T>, wanted: (state: LiveState<T>) => boolean) =>
+  new Promise<LiveState<T>>((resolve) => query.subscribe((state) => wanted(state) && resolve(state)));
+
+test("decimals and longs keep their digits in rows, conditions, changes, sums and replies", async (t) => {
+  const { db, ask } = client(t);
+  const id = "a/b ü+?#%";
+  await db.Loan.create({ ...loan(id), amount: "12345678901234567890.10", cents: 9007199254740993n, due: "2026-11-30" });
+  const changed = await db.Loan.update(id, { cents: { $inc: 2 }, fee: { $inc: " .10" } }, { version: 1, key: "Müller 1" });
+
+  assert.deepEqual([changed.state?.cents, changed.state?.fee], [9007199254740995n, "0.10"]);
+  assert.equal(await db.Loan.count({ where: { cents: { $in: [9007199254740995n] }, amount: { $gt: "12345678901234567890.09" } } }), 1);
+  assert.equal((await ask("Loan.repay", { id, amount: "0.01" })).amount, "12345678901234567890.09");
+  assert.deepEqual((await db.Loan.sums({ where: { id }, sum: ["amount"], by: ["status"], over: "due" })).cells, [
+    { keys: { status: "open" }, period: "2026-11-01", count: 1, sums: { amount: "12345678901234567890.09" }, currencies: { amount: "CHF" } },
+  ]);
+  await assert.rejects(db.Loan.delete(id, { version: 1 }), { status: 412, mayHaveTakenEffect: false });
+  await db.Loan.delete(id);
+  assert.equal(await db.Loan.get(id), null);
+});
+
+test("expansions are converted at each level, page after page, also for a long condition", async (t) => {
+  const { db } = client(t);
+  const ids = Array.from({ length: 2000 }, (_, i) => `paged-${i}`);
+  await Promise.all(ids.slice(0, 3).map((id) => db.Loan.create({ ...loan(id), guarantors: ["ada"], pledges: [{ branch: "bern" }] })));
+  const found = [];
+  for await (const { expanded } of db.Loan.all({ where: { id: { $in: ids } }, expand: ["guarantors.branch", "pledges.branch"], pageSize: 2 })) {
+    found.push(expanded.guarantors[0]?.expanded.branch?.state.budget, expanded["pledges.branch"]?.[0]?.state.budget);
+  }
+  assert.deepEqual(found, Array(6).fill("7.50"));
+  assert.equal(await db.Borrower.count({ where: { id: "ada", "branch.budget": "7.5" } }), 1);
+});
+
+test("a value that would silently become another is not sent", async (t) => {
+  const { db } = client(t);
+  for (const where of [{ borrower: undefined }, { amount: "1,50" }, { amount: "" }, { amount: NaN }, { cents: 2 ** 60 }]) {
+    await assert.rejects(db.Loan.count({ where }), TypeError);
+  }
+  await assert.rejects(db.Loan.delete(".."), TypeError);
+});
+
+test("a command whose answers are lost takes effect once", async (t) => {
+  await client(t).db.Loan.create(loan("lost"));
+  const faults = [() => Promise.reject(new TypeError("reset")), async () => new Response("<h1>Bad Gateway</h1>", { status: 502 })];
+  const { ask } = client(t, { fetch: (...given) => fetch(...given).then((response) => faults.pop()?.() ?? response) });
+
+  assert.equal((await ask("Loan.repay", { id: "lost", amount: 10 })).amount, "90.00");
+  assert.equal(faults.length, 0);
+  await assert.rejects(ask("Loan.repay", { id: "lost", amount: -1 }), { code: "KON-2500", mayHaveTakenEffect: false });
+});
+
+test("a write is not repeated after a sign-out, and its key tells the outcome later", async (t) => {
+  await client(t).db.Loan.create(loan("left"));
+  const leaving = new AbortController();
+  let [calls, attempts] = [0, 0];
+  const { ask } = client(t, {
+    token: () => (++calls === 1 ? key : void (calls === 3 && leaving.abort())),
+    fetch: (...given) => fetch(...given).then(() => Promise.reject(new TypeError(`reset ${++attempts}`))),
+  });
+  const error = await ask("Loan.repay", { id: "left", amount: 10 }, { signal: leaving.signal }).catch((failure: unknown) => failure);
+
+  assert.ok(error instanceof KontorError && error.mayHaveTakenEffect);
+  assert.equal(attempts, 1);
+  assert.equal((await client(t).ask("Loan.repay", { id: "left", amount: 10 }, { key: error.key })).amount, "90.00");
+});
+
+test("a callback that fails or has an old token is asked again, and a new token that is refused ends the call", async (t) => {
+  let calls = 0;
+  const { db } = client(t, { token: ({ refresh }) => (++calls === 1 ? Promise.reject(new Error("down")) : refresh ? key : "old") });
+  assert.equal((await db.Borrower.get("ada"))?.id, "ada");
+  await assert.rejects(client(t, { token: () => "old" }).db.Loan.count(), { status: 401 });
+});
+
+test("requests share a slow callback, of whose calls the first to answer counts", async (t) => {
+  for (const answering of [0, 1]) {
+    t.mock.timers.enable({ apis: ["setInterval"] });
+    const calls: ((token: string) => void)[] = [];
+    const { db } = client(t, { token: () => new Promise((resolve) => calls.push(resolve)) });
+    const both = Promise.all([db.Branch.count(), db.Branch.count()]);
+    t.mock.timers.tick(10_000);
+    assert.equal(calls.length, 2);
+    calls[answering]?.(key);
+    assert.deepEqual(await both, [1, 1]);
+    t.mock.timers.reset();
+  }
+  await assert.rejects(client(t, { token: () => new Promise(() => {}), timeout: 50 }).db.Loan.create(loan("never")), { code: "KON-1885", mayHaveTakenEffect: false });
+});
+
+test("twenty live queries share a connection, on which a refused one ends alone", async (t) => {
+  let connections = 0;
+  const { live } = client(t, { fetch: (...given) => (connections++, fetch(...given)) });
+  const counts = Array.from({ length: 20 }, (_, i) => until(live.Loan.count({ where: { id: "shared", amount: { $gt: i } } }), ({ data }) => data === 1));
+  const refused = until(live.Loan.list({ limit: 0 }), ({ status }) => status === "failed");
+  await until(live.Loan.get("shared"), ({ data }) => data === null);
+  await client(t).db.Loan.create(loan("shared"));
+
+  await Promise.all(counts);
+  assert.equal((await refused).error?.code, "KON-1442");
+  assert.equal(connections, 1);
+});
+
+test("a silent connection is stale until one with a new token has the result", async (t) => {
+  await client(t).db.Loan.create({ ...loan("silent"), currency: "€" });
+  let [connections, muted] = [0, 0];
+  const { live } = client(t, {
+    token: ({ refresh }) => (muted && !refresh ? "expired" : key),
+    async fetch(...given) {
+      const [own, response] = [++connections, await fetch(...given)];
+      const byteByByte = new TransformStream<Uint8Array>({ transform: (bytes, out) => bytes.forEach((byte) => own > muted && out.enqueue(Uint8Array.of(byte))) });
+      return new Response(response.body?.pipeThrough(byteByByte), response);
+    },
+  });
+  const query = live.Loan.get("silent");
+  const seen = new Set<string>();
+  query.subscribe(({ status, data }) => seen.add(`${status} ${data?.state.currency}`));
+  await until(query, ({ status }) => status === "live");
+  muted = connections;
+  await client(t).db.Loan.update("silent", { currency: "£" });
+
+  await until(query, ({ data }) => data?.state.currency === "£");
+  assert.deepEqual([...seen], ["loading undefined", "live €", "stale €", "live £"]);
+});
