@@ -41,11 +41,12 @@ class ServiceTest {
     @Test
     void metricsAreInPrometheusFormat() {
         node.get("/db");
-        var metrics = node.get("/metrics");
+        // A request is counted after its response has been sent.
+        var counted = "kontor_http_requests_seconds_count{method=\"GET\",route=\"/db\",status=\"200\"}";
+        var metrics = Client.eventually(
+                () -> node.get("/metrics"), answer -> answer.text().contains(counted));
         assertThat(metrics.header("content-type")).startsWith("text/plain");
-        assertThat(metrics.text())
-                .contains("kontor_http_requests_seconds_count{method=\"GET\",route=\"/db\",status=\"200\"}")
-                .contains("jvm_memory_used_bytes");
+        assertThat(metrics.text()).contains(counted).contains("jvm_memory_used_bytes");
     }
 
     @Test
