@@ -27,7 +27,7 @@ export interface Kontor {
   send<V extends keyof Payloads>(verb: V, payload: Payloads[V], options?: WriteOptions): Promise<{ id: string; duplicate: boolean }>;
   /** Sends a command, and returns the reply of its rule. */
   ask<V extends keyof Replies>(command: V, payload: Payloads[V], options?: WriteOptions): Promise<Replies[V]>;
-  /** Aborts all calls, and ends all live queries. Call it when the user signs out. */
+  /** Aborts all calls, and ends all live queries. Call it when the user or the tenant changes. */
   close(): void;
 }
 
@@ -172,8 +172,6 @@ export type LiveState<T> =
 
 /** A live query. It is connected while it has a listener. */
 export interface Live<T> {
-  /** Is equal for equal queries of one client. */
-  readonly key: string;
   /** Calls the listener at once, and with each new state. Returns the function that ends this. */
   readonly subscribe: (listener: (state: LiveState<T>) => void) => () => void;
   readonly current: () => LiveState<T>;

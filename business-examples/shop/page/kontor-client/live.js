@@ -44,6 +44,18 @@ function interrupt(query, error, keeps) {
   else if (status !== "failed") publish(query, data === undefined ? { status: "loading", error } : { status: "stale", data, error });
 }
 
+/** @param {Query} query @param {string} text @param {Exact} result */
+function show(query, text, result) {
+  try {
+    // An unchanged result stays the same object, so that a page need not draw it again.
+    const data = text === query.text && query.state.data !== undefined ? query.state.data : query.convert(result);
+    query.text = text;
+    publish(query, { status: "live", data });
+  } catch (failure) {
+    interrupt(query, asError(failure), false);
+  }
+}
+
 export class LiveQueries {
   #node;
   #id = randomKey();
@@ -60,6 +72,8 @@ export class LiveQueries {
   #watchdog;
   /** @type {string | undefined} */
   #holder;
+  /** @type {State | undefined} */
+  #closed;
   #failures = 0;
   #isPaused = false;
   #listening = new AbortController();
@@ -80,25 +94,31 @@ export class LiveQueries {
 
   /** @param {string} kind @param {Read} read @returns {import("./index.js").Live<any>} */
   of(kind, read) {
-    const key = `${this.#id} ${kind} ${read.path}`;
-    return { key, current: () => this.#queries.get(key)?.state ?? LOADING, subscribe: (listener) => this.#subscribe(key, read, listener) };
+    const key = `${kind} ${read.path}`;
+    return { current: () => this.#closed ?? this.#queries.get(key)?.state ?? LOADING, subscribe: (listener) => this.#subscribe(key, read, listener) };
   }
 
   close() {
     this.#listening.abort();
     this.#disconnect();
-    this.#queries.forEach((query) => query.listeners.clear());
+    const closed = (this.#closed ??= { status: "failed", error: unanswered("the client is closed; call connect again") });
+    const queries = [...this.#queries.values()];
     this.#queries.clear();
+    queries.forEach((query) => publish(query, closed));
   }
 
   /** @param {string} key @param {Read} read @param {(state: State) => void} listener */
   #subscribe(key, read, listener) {
-    if (this.#node.isClosed) throw unanswered("the client is closed; call connect again");
+    if (this.#closed) {
+      tell(listener, this.#closed);
+      return () => {};
+    }
     const query = this.#queries.get(key) ?? { ...read, name: String(this.#names++), state: LOADING, text: "", hasEnded: false, listeners: new Set() };
     /** @param {State} state */
     const own = (state) => listener(state);
     this.#queries.set(key, query);
     query.listeners.add(own);
+    query.hasEnded = false;
     this.#schedule(GATHERING);
     tell(own, query.state);
     return () => void (query.listeners.delete(own) && this.#schedule(GATHERING));
@@ -161,7 +181,7 @@ export class LiveQueries {
     this.#stream?.controller.abort();
     const { controller } = (this.#stream = { controller: new AbortController(), queries });
     this.#expectData();
-    if ((this.#holder ?? token.holder) !== token.holder) queries.forEach((query) => publish(query, LOADING));
+    if ((this.#holder ?? token.holder) !== token.holder) this.#queries.forEach((query) => query.hasEnded || publish(query, LOADING));
     this.#holder = token.holder;
     const { error, pause } = await this.#follow(queries, token.headers, controller.signal).catch((failure) => ({ error: asError(failure), pause: 0 }));
     if (controller.signal.aborted) return;
@@ -201,10 +221,7 @@ export class LiveQueries {
     const query = stream?.queries.find((one) => one.name === event.value.query);
     if (!stream || !query) return;
     if (!event.value.problem) {
-      // An unchanged result stays the same object, so that a page need not draw it again.
-      const data = text === query.text && query.state.data !== undefined ? query.state.data : query.convert(event.at("result"));
-      query.text = text;
-      publish(query, { status: "live", data });
+      show(query, text, event.at("result"));
       if ([...this.#queries.values()].every((one) => one.hasEnded || one.state.status === "live")) this.#failures = 0;
       return;
     }

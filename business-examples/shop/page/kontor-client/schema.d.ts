@@ -3,6 +3,7 @@
 import type { Decimal, DecimalInput, ListChange, ListTest, LongInput, NumberChange, OrderTest, Test, TextTest, Through, TimeInput } from "./values.js";
 
 type Shape = string | { [member: string]: Shape };
+export const fields: Record<string, { always: string[]; sometimes: string[] }>;
 export const nouns: Record<string, Shape>;
 export const verbs: Record<string, { payload: Shape; reply?: Shape }>;
 
@@ -156,76 +157,8 @@ export interface Payloads {
 }
 
 export interface Replies {
-  "Order.cancel": {
-    id: string;
-    cart?: string | null;
-    customer: {
-      id: string;
-      email: string;
-      name?: string | null;
-    };
-    items: Array<{
-      product: string;
-      quantity: number;
-      price?: Decimal | null;
-      weight?: Decimal | null;
-      dimensions?: string | null;
-    }>;
-    total: Decimal;
-    status: "pending" | "paid" | "shipped" | "cancelled";
-    paidAt?: string | null;
-    shippingAddress: {
-      name: string;
-      street1: string;
-      city: string;
-      state?: string | null;
-      zip: string;
-      country: string;
-      phone?: string | null;
-      email?: string | null;
-    };
-    tracking?: string | null;
-    carrier?: string | null;
-    reason?: string | null;
-    refundable?: Decimal | null;
-    buyer?: string | null;
-    paymentUrl?: string | null;
-  };
-  "Order.place": {
-    id: string;
-    cart?: string | null;
-    customer: {
-      id: string;
-      email: string;
-      name?: string | null;
-    };
-    items: Array<{
-      product: string;
-      quantity: number;
-      price?: Decimal | null;
-      weight?: Decimal | null;
-      dimensions?: string | null;
-    }>;
-    total: Decimal;
-    status: "pending" | "paid" | "shipped" | "cancelled";
-    paidAt?: string | null;
-    shippingAddress: {
-      name: string;
-      street1: string;
-      city: string;
-      state?: string | null;
-      zip: string;
-      country: string;
-      phone?: string | null;
-      email?: string | null;
-    };
-    tracking?: string | null;
-    carrier?: string | null;
-    reason?: string | null;
-    refundable?: Decimal | null;
-    buyer?: string | null;
-    paymentUrl?: string | null;
-  };
+  "Order.cancel": Nouns["Order"]["state"];
+  "Order.place": Nouns["Order"]["state"];
   "Support.ask": {
     text: string;
   };

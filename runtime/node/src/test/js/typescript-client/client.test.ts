@@ -103,7 +103,7 @@ test("requests share a slow callback, of whose calls the first to answer counts"
 
 test("twenty live queries share a connection, on which a refused one ends alone", async (t) => {
   let connections = 0;
-  const { live } = client(t, { fetch: (...given) => (connections++, fetch(...given)) });
+  const { live, close } = client(t, { fetch: (...given) => (connections++, fetch(...given)) });
   const counts = Array.from({ length: 20 }, (_, i) => until(live.Loan.count({ where: { id: "shared", amount: { $gt: i } } }), ({ data }) => data === 1));
   const refused = until(live.Loan.list({ limit: 0 }), ({ status }) => status === "failed");
   await until(live.Loan.get("shared"), ({ data }) => data === null);
@@ -112,6 +112,10 @@ test("twenty live queries share a connection, on which a refused one ends alone"
   await Promise.all(counts);
   assert.equal((await refused).error?.code, "KON-1442");
   assert.equal(connections, 1);
+  const open = live.Loan.get("shared");
+  const ended = until(open, ({ status }) => status === "failed");
+  close();
+  assert.equal(await ended, open.current());
 });
 
 test("a silent connection is stale until one with a new token has the result", async (t) => {
@@ -134,4 +138,26 @@ test("a silent connection is stale until one with a new token has the result", a
 
   await until(query, ({ data }) => data?.state.currency === "£");
   assert.deepEqual([...seen], ["loading undefined", "live €", "stale €", "live £"]);
+});
+
+/** Returns a fetch that edits the bodies of its requests, as if the node had changed. */
+const editing = (edit: (body: string) => string): typeof fetch => (address, request) => fetch(address, { ...request, body: edit(String(request?.body)) });
+
+test("a refusal before the rules does not deny an earlier attempt", async (t) => {
+  let attempts = 0;
+  const changed = editing((body) => (++attempts === 1 ? body : "{}"));
+  const { db } = client(t, { fetch: (...given) => changed(...given).then((response) => (response.ok ? Promise.reject(new TypeError("reset")) : response)) });
+  await assert.rejects(db.Loan.create(loan("denied")), { status: 422, mayHaveTakenEffect: true });
+});
+
+test("a refused query is tried again for a new listener", async (t) => {
+  let connections = 0;
+  const query = client(t, { fetch: editing((body) => (++connections === 1 ? body.replace("where", "wher") : body)) }).live.Branch.count();
+  await until(query, ({ status }) => status === "failed");
+  assert.equal((await until(query, ({ status }) => status === "live")).data, 1);
+});
+
+test("a renamed field fails a read instead of looking empty", async (t) => {
+  const { db } = client(t, { fetch: async (...given) => new Response((await (await fetch(...given)).text()).replace("budget", "limit")) });
+  await assert.rejects(db.Borrower.get("ada", { expand: ["branch"] }), { code: "KON-1886" });
 });

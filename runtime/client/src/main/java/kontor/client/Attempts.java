@@ -184,8 +184,9 @@ final class Attempts {
         body.path("errors")
                 .forEach(one -> problems.add(new Problem(
                         one.path("pointer").asText(), one.path("detail").asText())));
-        // These refusals precede the look at the idempotency key, so they say nothing about an earlier attempt.
-        var undecided = failures > 0 && request.key != null && (status == 401 || status == 403);
+        // Only a run's refusal is stored under the key. Any other, such as a newer release's, says nothing about an
+        // earlier attempt.
+        var undecided = failures > 0 && request.key != null && !Code.Area.STEPS.has(code);
         return new CallFailedException(
                 code, body.path("detail").asText(), status, problems.build().toList(), undecided, null);
     }

@@ -42,6 +42,11 @@ public final class Expanded<E> {
                 .toList();
     }
 
+    @Override
+    public String toString() {
+        return state + " with " + referenced;
+    }
+
     private static Stream<JsonNode> rows(JsonNode value) {
         return value.isObject()
                 ? Stream.of(value)

@@ -142,6 +142,7 @@ class RetriesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     409 | {'code':'KON-2001'}                    | KON-2001 | false
                     401 | {'code':'KON-1401'}                    | KON-1401 | true
+                    422 | {'code':'KON-1422'}                    | KON-1422 | true
                     200 | {'runs':[{'error':{'code':'KON-5001'}}]} | KON-5001 | false
                     200 | {'result':{'id':[]}}                   | KON-1886 | false
                     200 | <html>                                 | KON-1886 | true

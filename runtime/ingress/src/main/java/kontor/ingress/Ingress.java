@@ -332,23 +332,13 @@ public final class Ingress implements AutoCloseable {
 
     // The order matters: if two patterns match a path, the earlier one wins.
     private List<Route> routes(ApiContext context, RateLimiter rateLimiter, Embedder embedder, Deployed deployed) {
-        var versions = new EntityVersions(context.store());
-        var writes = new WriteRoutes(context);
+
         var does = deployed.does();
-        var liveRoutes = live.next();
+
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(context, streams, authenticator, gaps).routes());
         routes.addAll(new EventsRoutes(context, tokens).routes());
-        routes.addAll(new SearchRoutes(context::rows, embedder).routes());
-        routes.addAll(new DbRoutes(context, liveRoutes).routes());
-        routes.addAll(writes.routes());
-        routes.addAll(new ImportRoutes(context).routes());
-        routes.addAll(new TableRoutes(context, liveRoutes).routes());
-        routes.addAll(new HistoryRoutes(context, versions).routes());
-        routes.addAll(new TransactionRoutes(context).routes());
-        routes.addAll(new VerifyRoutes(context).routes());
-        routes.addAll(new VerbRoutes(context).routes());
-        routes.addAll(writes.forgetRoutes());
+        routes.addAll(entityRoutes(context, embedder));
         routes.addAll(new FileRoutes(context).routes());
         if (signatures != null) {
             routes.addAll(new DecisionRoutes(context, signatures, anonymous).routes());
@@ -385,14 +375,33 @@ public final class Ingress implements AutoCloseable {
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
         routes.addAll(new SignInRoutes(context, authenticator.keys(), authenticator.policies(), provider).routes());
-        routes.add(new SharedStreamRoute(liveRoutes, routes, guard::countAgain).route());
-        routes.add(new LayoutsRoute(context, authenticator).route());
+
         routes.addAll(new ConsoleRoutes().routes());
         routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());
         routes.forEach(route -> metrics.expect(route.pattern()));
         // It is no part of the API, so the routes that describe the API do not get it.
         return Stream.concat(routes.stream(), Stream.of(sandbox.route())).toList();
+    }
+
+    private List<Route> entityRoutes(ApiContext context, Embedder embedder) {
+        var versions = new EntityVersions(context.store());
+        var writes = new WriteRoutes(context);
+        var liveRoutes = live.next();
+        var routes = new ArrayList<Route>();
+        routes.addAll(new SearchRoutes(context::rows, embedder).routes());
+        routes.addAll(new DbRoutes(context, liveRoutes).routes());
+        routes.addAll(writes.routes());
+        routes.addAll(new ImportRoutes(context).routes());
+        routes.addAll(new TableRoutes(context, liveRoutes).routes());
+        routes.addAll(new HistoryRoutes(context, versions).routes());
+        routes.addAll(new TransactionRoutes(context).routes());
+        routes.addAll(new VerifyRoutes(context).routes());
+        routes.addAll(new VerbRoutes(context).routes());
+        routes.addAll(writes.forgetRoutes());
+        routes.add(new SharedStreamRoute(liveRoutes, routes, guard::countAgain).route());
+        routes.add(new LayoutsRoute(context, authenticator).route());
+        return routes;
     }
 
     /** Returns the port that the server listens on. */

@@ -1,5 +1,5 @@
 export const NO_ANSWER = "KON-1885";
-const UNREADABLE_ANSWER = "KON-1886";
+export const UNREADABLE_ANSWER = "KON-1886";
 
 /** @typedef {{code: string, detail: string, status?: number, errors?: {pointer: string, detail: string}[]}} Problem */
 

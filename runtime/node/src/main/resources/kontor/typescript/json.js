@@ -1,6 +1,7 @@
 // JSON whose decimals and longs keep all their digits.
 
-import { nouns } from "./schema.js";
+import { KontorError, UNREADABLE_ANSWER } from "./errors.js";
+import { fields, nouns } from "./schema.js";
 
 /**
  * Says where a value has such numbers: "decimal", "long", "any", "@Noun" for a reference, or shapes by member, with "*" for any member.
@@ -18,6 +19,20 @@ function member(shape, name) {
   if (Object.hasOwn(shape, name)) return shape[name];
   const dot = name.indexOf(".");
   return shape["*"] ?? (dot < 0 ? undefined : member(member(shape, name.slice(0, dot)), name.slice(dot + 1)));
+}
+
+/**
+ * Refuses a row with a renamed field, which a page would show as empty. A new field does no harm, and a policy may hide a known one.
+ * @param {string} noun @param {object} state
+ */
+function requireKnown(noun, state) {
+  const { always = [], sometimes = [] } = fields[noun] ?? {};
+  const missing = always.find((name) => !Object.hasOwn(state, name));
+  const unknown = missing && Object.keys(state).find((name) => !always.includes(name) && !sometimes.includes(name));
+  if (unknown) {
+    const detail = `a ${noun} has '${unknown}' but no '${missing}', so this client is for another release or role; generate it again, and reload the page`;
+    throw new KontorError({ code: UNREADABLE_ANSWER, status: 200, detail });
+  }
 }
 
 /** A parsed value beside its twin, in which each number is still its text. */
@@ -59,6 +74,7 @@ export class Exact {
   asRows(noun) {
     if (Array.isArray(this.value)) return this.map((row) => row.asRows(noun));
     if (!this.value) return null;
+    requireKnown(String(noun).slice(1), this.value.state);
     return { ...this.value, state: this.at("state").as(noun), expanded: this.at("expanded").map((rows, field) => rows.asRows(member(noun, field))) };
   }
 }

@@ -108,8 +108,9 @@ class Attempts {
   /** @param {import("./errors.js").KontorError} error */
   final(error) {
     error.key = this.request.key;
-    // A node checks the credential before it looks at the key, so 401 and 403 say nothing about an earlier attempt.
-    error.mayHaveTakenEffect = error.key !== undefined && this.sender !== undefined && (!isRefusal(error) || [401, 403].includes(error.status));
+    // Only a run's refusal is stored under the key. Any other, such as a newer release's, says nothing about an earlier attempt.
+    const isOutcome = isRefusal(error) && error.code.startsWith("KON-2");
+    error.mayHaveTakenEffect = error.key !== undefined && this.sender !== undefined && !isOutcome;
     return error;
   }
 }

@@ -24,6 +24,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 /**
  * Reads that see each transaction whole or not at all. A read counts if no transaction on its noun was open when it began, and none has
  * opened since. Otherwise it is repeated during a hold, which only makes that likely: a hold that is lost cannot make a result wrong.
+ * Several nouns are read under {@linkplain OpenCommits#nameOf one name}.
  */
 final class WholeReads {
     /** A hold takes further reads for this long, or for as long as it has waited for the open transactions. */

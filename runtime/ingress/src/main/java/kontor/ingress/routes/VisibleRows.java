@@ -109,9 +109,9 @@ public final class VisibleRows {
         }
     }
 
-    /** Returns the first ids of the matching rows. */
+    /** Returns the first ids of the rows that match with null in their hidden fields. */
     public List<String> ids(Filter where, int limit) {
-        return Futures.await(store.ids(stored.name(), scope.restrict(where, Stream.empty()), null, limit));
+        return Futures.await(store.ids(stored.name(), scope.restrictAsShown(where), null, limit));
     }
 
     /** Does not block. */

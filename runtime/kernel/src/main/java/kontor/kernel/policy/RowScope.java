@@ -137,6 +137,21 @@ public final class RowScope {
         return new Filter.All(Stream.concat(conditions, Stream.of(asked)).toList());
     }
 
+    /** Restricts a condition to the visible rows, and takes a field for null in those that hide it. */
+    public Filter restrictAsShown(Filter asked) {
+        return parts == null ? asked : new Filter.All(List.of(anyOf(parts), asked.replacing(this::asShown)));
+    }
+
+    private Filter asShown(Filter.Compare compare) {
+        var showing = showing(compare.field());
+        if (showing == null) {
+            return compare;
+        }
+        return Matching.holdsForNull(compare)
+                ? new Filter.Any(List.of(new Filter.Not(showing), compare))
+                : new Filter.All(List.of(showing, compare));
+    }
+
     /** Returns the condition under which a visible row shows a field, or null if all of them do. */
     public @Nullable Filter showing(String field) {
         return parts == null || parts.stream().allMatch(part -> part.grant.covers(field))

@@ -2,6 +2,7 @@ package kontor.kernel.where;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kontor.sdk.words.Condition.Operator;
 import org.jetbrains.annotations.ApiStatus;
@@ -19,6 +20,19 @@ public sealed interface Filter {
             case All(var filters) -> filters.stream().flatMap(Filter::fields);
             case Any(var filters) -> filters.stream().flatMap(Filter::fields);
             case Not(var negated) -> negated.fields();
+        };
+    }
+
+    /** Returns a copy in which each comparison is replaced. */
+    @ApiStatus.Internal
+    default Filter replacing(Function<Compare, Filter> by) {
+        return switch (this) {
+            case Compare compare -> by.apply(compare);
+            case All(var filters) ->
+                new All(filters.stream().map(one -> one.replacing(by)).toList());
+            case Any(var filters) ->
+                new Any(filters.stream().map(one -> one.replacing(by)).toList());
+            case Not(var negated) -> new Not(negated.replacing(by));
         };
     }
 

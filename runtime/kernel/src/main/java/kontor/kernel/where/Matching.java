@@ -14,6 +14,7 @@ import kontor.kernel.model.Shape;
 import kontor.kernel.text.Folding;
 import kontor.kernel.text.TimeText;
 import kontor.sdk.words.Condition.Operator;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates filters. This is the reference: a store that pushes a filter down must give exactly the same results. */
@@ -28,6 +29,18 @@ public final class Matching {
             case Filter.Not(var not) -> !test(not, noun, id, entity);
             case Filter.Compare(var field, var operator, var value) ->
                 compare(Filters.shape(noun, field), operator, value(entity, id, field), value);
+        };
+    }
+
+    /** Whether a filter holds if each of its fields is null. */
+    @ApiStatus.Internal
+    public static boolean holdsForNull(Filter filter) {
+        return switch (filter) {
+            case Filter.All(var all) -> all.stream().allMatch(Matching::holdsForNull);
+            case Filter.Any(var any) -> any.stream().anyMatch(Matching::holdsForNull);
+            case Filter.Not(var not) -> !holdsForNull(not);
+            case Filter.Compare(var _, var operator, var value) ->
+                compare(null, operator, NullNode.getInstance(), value);
         };
     }
 

@@ -32,6 +32,7 @@ record SchemaFiles(JsonNode layouts) {
                 import type { Decimal, DecimalInput, ListChange, ListTest, LongInput, NumberChange, OrderTest, Test, TextTest, Through, TimeInput } from "./values.js";
 
                 type Shape = string | { [member: string]: Shape };
+                export const fields: Record<string, { always: string[]; sometimes: string[] }>;
                 export const nouns: Record<string, Shape>;
                 export const verbs: Record<string, { payload: Shape; reply?: Shape }>;
                 """
@@ -45,7 +46,17 @@ record SchemaFiles(JsonNode layouts) {
                                 .filter(field -> !field.path.equals("id"))
                                 .map(field -> member(field.path, true, field.value.change()))))
                 + declare("Payloads", "verbs", "payload", (value, _) -> value.type(Use.INPUT))
-                + declare("Replies", "verbs", "reply", (value, _) -> value.type(Use.REPLY));
+                + declare("Replies", "verbs", "reply", (value, _) -> reply(value));
+    }
+
+    // An entity has one type, whether it is read or answered.
+    private String reply(ValueSchema value) {
+        return layouts.path("nouns")
+                .propertyStream()
+                .filter(noun -> noun.getValue().path("read").equals(value.schema()))
+                .map(noun -> "Nouns[" + quoted(noun.getKey()) + "][\"state\"]")
+                .findFirst()
+                .orElseGet(() -> value.type(Use.REPLY));
     }
 
     private String declare(String name, String words, String schema, BiFunction<ValueSchema, JsonNode, String> type) {
@@ -63,16 +74,15 @@ record SchemaFiles(JsonNode layouts) {
     private static String noun(ValueSchema state, JsonNode layout) {
         var fields = Stream.concat(fields(state, ""), fields(OF_EVERY_ROW, "")).toList();
         Function<Predicate<ValueSchema>, String> names = wanted ->
-                union(fields.stream().filter(field -> wanted.test(field.value)).map(Field::path));
+                union(fields.stream().filter(field -> wanted.test(field.value)).map(Field::path))
+                        + fields.stream()
+                                .filter(field -> field.value.kind() == ValueSchema.Kind.MAP
+                                        && wanted.test(field.value.element()))
+                                .map(field -> " | `" + field.path + ".${string}`")
+                                .collect(Collectors.joining());
         var references = layout.path("references").valueStream().toList();
         return object(Stream.of(
-                "state: "
-                        + state.recordType(
-                                Use.ROW,
-                                layout.path("partlyHidden")
-                                        .valueStream()
-                                        .map(JsonNode::asText)
-                                        .toList()),
+                "state: " + state.recordType(Use.ROW, partlyHidden(layout)),
                 "where: " + object(fields.stream().flatMap(SchemaFiles::tests)),
                 "through: "
                         + references.stream()
@@ -130,14 +140,29 @@ record SchemaFiles(JsonNode layouts) {
 
     /** Returns schema.js. */
     String shapes() {
-        return constant("nouns", SchemaFiles::nounShape) + "\n" + constant("verbs", SchemaFiles::verbShape);
+        return String.join(
+                "\n",
+                constant("fields", "nouns", SchemaFiles::fieldNames),
+                constant("nouns", "nouns", SchemaFiles::nounShape),
+                constant("verbs", "verbs", SchemaFiles::verbShape));
     }
 
-    private String constant(String words, UnaryOperator<JsonNode> shape) {
+    private String constant(String name, String words, UnaryOperator<JsonNode> shape) {
         return layouts.path(words)
                 .propertyStream()
                 .map(word -> "  " + member(word.getKey(), false, Json.text(shape.apply(word.getValue()))) + ",\n")
-                .collect(Collectors.joining("", "export const " + words + " = {\n", "};\n"));
+                .collect(Collectors.joining("", "export const " + name + " = {\n", "};\n"));
+    }
+
+    private static List<String> partlyHidden(JsonNode layout) {
+        return layout.path("partlyHidden").valueStream().map(JsonNode::asText).toList();
+    }
+
+    private static JsonNode fieldNames(JsonNode layout) {
+        var sometimes = partlyHidden(layout);
+        var always =
+                ValueSchema.of(layout.path("read")).fields((name, _) -> name).filter(name -> !sometimes.contains(name));
+        return Json.object().<ObjectNode>set("always", Json.of(always.toList())).set("sometimes", Json.of(sometimes));
     }
 
     private static JsonNode nounShape(JsonNode layout) {

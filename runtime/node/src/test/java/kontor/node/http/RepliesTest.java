@@ -162,6 +162,9 @@ class RepliesTest {
         get("/db/Account/{id=ada}/history");
         assertThat(get("/db/Account/{id=ada}/transaction").path("items")).hasSize(1);
         get("/layouts/Account");
+        get("/layouts");
+        get("/db/Account?expand=customer");
+        get("/sums/Account?sum=credits,version&by=status,plan&over=createdAt&cross=true");
         get("/sums/Account?sum=credits&by=status&over=createdAt");
         root.post("/db/Product", "{'id':'tea','name':'Tea','price':2.50,'inventory':1}");
         Caller.await(() ->

@@ -21,7 +21,7 @@ public final class Lending {
 
                     @Noun
                     public record Loan(String id, @Indexed String bank, @Was("debtor") @Indexed @Nullable Ref<Borrower> borrower,
-                            List<Ref<Borrower>> guarantors, Status status, BigDecimal amount, BigDecimal fee, String currency, long cents,
+                            List<Ref<Borrower>> guarantors, Status status, BigDecimal amount, @Was("charge") BigDecimal fee, String currency, long cents,
                             java.time.@Nullable LocalDate due, @Nullable List<Pledge> pledges, @Nullable Money cover) {
                         public enum Status { OPEN, LATE }
                         public record Pledge(String branch) {}
@@ -35,6 +35,7 @@ public final class Lending {
                         final Policy clerks = Policy.forRole("clerk")
                                 .writes($.Loan).whose($.Loan.bank, "bank")
                                 .reads($.Borrower).whose($.Borrower.bank, "bank").only($.Borrower.name, $.Borrower.country, $.Borrower.branch)
+                                .reads($.Borrower, where($.Borrower.bank.is("public"))).only($.Borrower.country)
                                 .reads($.Branch)
                                 .sends($.Loan.repay).about($.Loan);
 

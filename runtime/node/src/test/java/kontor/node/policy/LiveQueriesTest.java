@@ -52,16 +52,6 @@ class LiveQueriesTest {
         assertThat(root.send("PATCH", "/db/" + path, body).status()).isEqualTo(200);
     }
 
-    private static double metric(String name) {
-        return root.get("/metrics")
-                .text()
-                .lines()
-                .filter(line -> line.startsWith(name + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
-                .findFirst()
-                .orElseThrow();
-    }
-
     private static void scan(String id, String organiser) {
         site.create("Scan", "{'id':'%s','organiser':'%s','gate':'north'}".formatted(id, organiser));
     }
@@ -170,7 +160,7 @@ class LiveQueriesTest {
             scan(jazz, jazz);
             one.await("/count", "1");
             other.await("/count", "1");
-            Caller.await(() -> metric("kontor_http_live_queries") > metric("kontor_http_live_distinct"));
+            Caller.await(() -> site.metric("kontor_http_live_queries") > site.metric("kontor_http_live_distinct"));
         }
     }
 

@@ -114,6 +114,25 @@ class ReferencesTest {
     }
 
     @Test
+    void aPageTakesOneFurtherReadForEachReference() {
+        IntStream.range(0, 10).forEach(_ -> loanOf(borrower("")));
+
+        assertThat(reads("/db/Loan?expand=borrower.branch")).isEqualTo(reads("/db/Loan") + 2);
+    }
+
+    // Background work can only add to a count.
+    private double reads(String path) {
+        return IntStream.range(0, 30)
+                .mapToDouble(_ -> {
+                    double before = site.metric("kontor_store_reads_total");
+                    assertThat(clerk.get(path).each("id")).hasSize(10);
+                    return site.metric("kontor_store_reads_total") - before;
+                })
+                .min()
+                .orElseThrow();
+    }
+
+    @Test
     void whatCannotBeFollowedIsRefusedWithTheRemedy() {
         assertThat(clerk.get("/db/Loan?expand=borower").text()).contains("KON-1432", "borrower");
         assertThat(clerk.get("/db/Loan?expand=borrower.partner").text()).contains("has no reference 'partner'");
@@ -208,6 +227,10 @@ class ReferencesTest {
                             code.get(),
                             borrower("'name':%s,'country':%s".formatted(code.get(), i < 2 ? "null" : code.get()))));
         }
+        for (int i = 0; i < 3; i++) {
+            loan("'currency':'CH','borrower':'"
+                    + borrower("'bank':'public','name':%s,'country':%s".formatted(code.get(), code.get())) + "'");
+        }
         Stream.of("'ada'", "'none'", "null").forEach(id -> loan("'currency':" + code.get() + ",'borrower':" + id));
         var all = clerk.get("/db/Loan?expand=borrower").json().path("items");
 
@@ -253,6 +276,9 @@ class ReferencesTest {
         assertThat(sums.at("/cells/1")).isEqualTo(json("""
                 'key':'open','currency':'CHF','count':2,'sum':0.20,'period':'2026-11-01','keys':{'status':'open','cents':'0'},
                 'sums':{'amount':0.20,'cover.amount':10},'currencies':{'amount':'CHF','cover.amount':'EUR'}"""));
+        assertThat(clerk.get("/sums/Loan?sum=charge&by=debtor").at("/groups/0/count"))
+                .as("under former names")
+                .isEqualTo("5");
         assertThat(clerk.get("/sums/Loan?by=status&cross").status()).isEqualTo(422);
     }
 

@@ -146,6 +146,16 @@ public final class Ticketing implements AutoCloseable {
         return root().with(answer.at("/key"));
     }
 
+    double metric(String name) {
+        return root().get("/metrics")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public Caller anyone() {
         return root().with("");
     }

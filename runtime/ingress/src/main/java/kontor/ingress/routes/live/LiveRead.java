@@ -59,7 +59,7 @@ public record LiveRead(
         return new LiveRead(List.of(release, key), topics, nouns, isOneEntity, dependsOnTime);
     }
 
-    public static Set<Integer> topicsOf(RowScope scope, Filter where) {
+    private static Set<Integer> topicsOf(RowScope scope, Filter where) {
         return ChangeTopics.ofQuery(scope.stored(), scope.restrict(where, Stream.empty()));
     }
 

@@ -103,7 +103,7 @@ final class SharedStream {
         }
         member.sent = result.body();
         if (ends) {
-            remove(name);
+            remove(name, member);
         }
     }
 
@@ -116,8 +116,9 @@ final class SharedStream {
         return event.toByteArray();
     }
 
-    private synchronized void remove(String name) {
-        members.remove(name).subscription.close();
+    private synchronized void remove(String name, Member member) {
+        members.remove(name);
+        member.subscription.close();
         if (places > 0) {
             places--;
             live.freePlace(call);

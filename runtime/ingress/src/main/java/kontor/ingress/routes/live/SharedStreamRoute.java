@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kontor.ingress.bodies.Omitted;
 import kontor.ingress.bodies.Schema;
 import kontor.ingress.http.Call;
@@ -30,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class SharedStreamRoute {
     private static final int MAX_QUERIES = 1_000;
     private static final int MAX_BODY_BYTES = 1024 * 1024;
+
+    // An open query stays in memory with its name and its condition.
+    private static final int MAX_NAME = 200;
+    private static final int MAX_PATH = 32 * 1024;
 
     private final LiveRoutes live;
     private final Router router;
@@ -83,6 +88,13 @@ public final class SharedStreamRoute {
         var queries = new LinkedHashMap<String, String>();
         given.properties()
                 .forEach(query -> queries.put(query.getKey(), query.getValue().textValue()));
+        if (Stream.concat(queries.keySet().stream(), Stream.ofNullable(client))
+                .anyMatch(name -> name.length() > MAX_NAME)) {
+            throw Refusal.at(
+                    Code.BODY_MISFIT,
+                    "",
+                    "the name of a query or of the client has more than " + MAX_NAME + " characters; shorten it");
+        }
         return new Queries(queries, client);
     }
 
@@ -91,16 +103,21 @@ public final class SharedStreamRoute {
                 LiveRoutes.callerOf(call),
                 Objects.requireNonNullElseGet(
                         asked.client, () -> UUID.randomUUID().toString()));
-        var earlier = Optional.ofNullable(open.put(key, stream));
         try {
-            var continued = earlier.map(SharedStream::handOver).orElse(Set.of());
-            asked.queries.forEach((name, path) -> add(stream, call, name, path, continued.contains(path)));
-            earlier.ifPresent(SharedStream::close);
+            begin(call, asked, stream, Optional.ofNullable(open.put(key, stream)));
             stream.follow();
         } finally {
             open.remove(key, stream);
             stream.close();
         }
+    }
+
+    private void begin(Call call, Queries asked, SharedStream stream, Optional<SharedStream> earlier) {
+        var continued = earlier.map(SharedStream::handOver).orElse(Set.of());
+        asked.queries.forEach((name, path) -> add(stream, call, name, path, continued.contains(path)));
+        earlier.ifPresent(SharedStream::close);
+        // The refused ones count against no limit, and should take no memory.
+        asked.queries.clear();
     }
 
     private void add(SharedStream stream, Call call, String name, String path, boolean isContinued) {
@@ -114,6 +131,12 @@ public final class SharedStreamRoute {
     }
 
     private ParsedRead parse(Call outer, String path) {
+        if (path.length() > MAX_PATH) {
+            throw new KontorException(
+                    Code.CONDITION_TOO_LONG,
+                    "the live query has " + path.length() + " characters, and up to " + MAX_PATH
+                            + " are possible; split its condition");
+        }
         var parts = path.split("\\?", 2);
         var call = new Call(
                 "GET",

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.ingress.http.Call;
@@ -14,12 +13,12 @@ import kontor.ingress.routes.ApiContext;
 import kontor.ingress.routes.VisibleRows;
 import kontor.ingress.routes.live.Evaluation;
 import kontor.ingress.routes.live.LiveRead;
-import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Refusal;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.Shape;
 import kontor.kernel.model.Translation;
+import kontor.kernel.where.ChangeTopics;
 import kontor.kernel.where.Filter;
 import kontor.kernel.where.Filters;
 import kontor.kernel.where.Matching;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A caller's condition, which may name the fields of referenced rows. Each read replaces those comparisons by the ids of the rows that
- * meet them. A row that is missing or hidden has null in every field.
+ * meet them. A hidden field is null, and so is every field of a missing or hidden row.
  */
 public final class RowCondition {
     /** For all references together. It is the longest list that a store compares. */
@@ -125,18 +124,6 @@ public final class RowCondition {
         return Objects.requireNonNull(foreign.get(field));
     }
 
-    private static Filter renamed(Filter filter, UnaryOperator<String> name) {
-        return switch (filter) {
-            case Filter.Compare(var field, var operator, var value) ->
-                new Filter.Compare(name.apply(field), operator, value);
-            case Filter.All(var all) ->
-                new Filter.All(all.stream().map(one -> renamed(one, name)).toList());
-            case Filter.Any(var any) ->
-                new Filter.Any(any.stream().map(one -> renamed(one, name)).toList());
-            case Filter.Not(var not) -> new Filter.Not(renamed(not, name));
-        };
-    }
-
     /** The reads for one filter. */
     private final class Resolution {
         private final Evaluation.Watch watch;
@@ -175,8 +162,9 @@ public final class RowCondition {
         // Missing rows cannot be listed, so a filter that matches them lists the rows that it does not match.
         private Filter byIds(Filter filter) {
             var through = foreign(filter.fields().findFirst().orElseThrow());
-            var matchesMissing = Matching.test(renamed(filter, _ -> ""), through.target.noun(), "", EntityState.NONE);
-            var ofTarget = renamed(filter, field -> foreign(field).field);
+            var matchesMissing = Matching.holdsForNull(filter);
+            var ofTarget = filter.replacing(
+                    one -> new Filter.Compare(foreign(one.field()).field, one.operator(), one.value()));
             var ids = ids(through, matchesMissing ? new Filter.Not(ofTarget) : ofTarget);
             return new Filter.Compare(through.reference, matchesMissing ? Operator.NIN : Operator.IN, Json.of(ids));
         }
@@ -188,7 +176,8 @@ public final class RowCondition {
                         "the condition follows references in more than " + MAX_READS
                                 + " places; put the comparisons of one reference next to each other, or use $in");
             }
-            watch.add(LiveRead.topicsOf(through.target.scope(), where));
+            var scope = through.target.scope();
+            watch.add(ChangeTopics.ofQuery(scope.stored(), scope.restrictAsShown(where)));
             var ids = through.target.ids(where, idsLeft + 1);
             idsLeft -= ids.size();
             if (idsLeft < 0) {

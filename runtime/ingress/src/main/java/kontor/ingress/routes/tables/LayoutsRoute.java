@@ -56,7 +56,14 @@ public record LayoutsRoute(ApiContext context, Authenticator authenticator) {
                         Layouts.class,
                         this::answer,
                         "role")
-                .needs(RequiredAccess.ANY_CALLER);
+                .needs((rights, noun) ->
+                        writesSomething(rights) ? null : RequiredAccess.READ_SOME_NOUN.missing(rights, noun));
+    }
+
+    private static boolean writesSomething(Rights rights) {
+        return rights.grants().hasRole()
+                || RequiredAccess.SEND_SOME_VERB.isMetBy(rights, "")
+                || rights.hasSome(Permission.Operation.WRITE, Permission.Scope.NOUN);
     }
 
     private Reply answer(Call call) {

@@ -29,6 +29,7 @@ import kontor.kernel.model.AmountCurrency;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.model.Shape;
+import kontor.kernel.model.Translation;
 import kontor.kernel.text.TimeText;
 import kontor.kernel.where.Breakdown;
 import kontor.kernel.where.Breakdown.Subtotal;
@@ -161,8 +162,9 @@ final class Sums implements Consumer<Subtotal> {
         asked.sum.forEach(field -> check(field, "is not numeric", Sums::isNumeric));
         asked.by.forEach(field -> check(field, "cannot be grouped by", Sums::isSingle));
         check(asked.over, "is no date", shape -> shape instanceof Shape.Time(var type) && DATED.contains(type));
-        currencies =
-                asked.sum.stream().map(field -> new AmountCurrency(noun, field)).toList();
+        currencies = asked.sum.stream()
+                .map(field -> new AmountCurrency(noun, stored(field)))
+                .toList();
         currencyFields = currencies.stream()
                 .flatMap(one -> one.fields().stream())
                 .distinct()
@@ -196,17 +198,30 @@ final class Sums implements Consumer<Subtotal> {
         return shape;
     }
 
+    // A page that was opened before a rename still uses the former name.
+    private String stored(String field) {
+        return Translation.path(noun.shape(), field);
+    }
+
+    /** Returns the fields by which rows are grouped. */
+    List<String> grouping() {
+        return Stream.concat(asked.by.stream(), Stream.ofNullable(asked.over))
+                .map(this::stored)
+                .toList();
+    }
+
     /** Returns the subtotals to ask for. Their keys are the group, the currencies' fields and the date. */
     Breakdown breakdown() {
         var keys = new ArrayList<Breakdown.Key>();
-        Stream.concat(asked.by.stream(), currencyFields.stream()).forEach(field -> keys.add(new Breakdown.Key(field)));
+        Stream.concat(asked.by.stream(), currencyFields.stream())
+                .forEach(field -> keys.add(new Breakdown.Key(stored(field))));
         if (asked.over != null) {
-            keys.add(new Breakdown.Key(asked.over, asked.zone));
+            keys.add(new Breakdown.Key(stored(asked.over), asked.zone));
         }
         return new Breakdown(
                 keys,
                 asked.sum.stream()
-                        .map(field -> new Breakdown.Measure(Breakdown.Kind.SUM, field))
+                        .map(field -> new Breakdown.Measure(Breakdown.Kind.SUM, stored(field)))
                         .toList());
     }
 

@@ -140,15 +140,17 @@ public final class TableRoutes {
                 per,
                 zone(query.text("zone")),
                 query.flag("cross"));
-        var breakdown = new Sums(noun, asked).breakdown();
-        var needed = Stream.concat(asked.by().stream(), Stream.ofNullable(asked.over()))
-                .toList();
+        var checked = new Sums(noun, asked);
         var where = RowCondition.of(context, call, visible);
         return new ParsedRead(
                 () -> where.describe(asked),
                 watch -> Reply.json(
                         200,
-                        visible.total(where.resolve(watch), needed, breakdown, () -> new Sums(noun, asked))
+                        visible.total(
+                                        where.resolve(watch),
+                                        checked.grouping(),
+                                        checked.breakdown(),
+                                        () -> new Sums(noun, asked))
                                 .result()));
     }
 
