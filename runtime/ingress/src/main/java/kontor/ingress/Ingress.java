@@ -332,9 +332,7 @@ public final class Ingress implements AutoCloseable {
 
     // The order matters: if two patterns match a path, the earlier one wins.
     private List<Route> routes(ApiContext context, RateLimiter rateLimiter, Embedder embedder, Deployed deployed) {
-
         var does = deployed.does();
-
         var routes = new ArrayList<Route>();
         routes.addAll(new StreamRoutes(context, streams, authenticator, gaps).routes());
         routes.addAll(new EventsRoutes(context, tokens).routes());
@@ -375,7 +373,6 @@ public final class Ingress implements AutoCloseable {
         var policy = authenticator.serve(deployed);
         routes.addAll(new KeysRoutes(context, authenticator, policy).routes());
         routes.addAll(new SignInRoutes(context, authenticator.keys(), authenticator.policies(), provider).routes());
-
         routes.addAll(new ConsoleRoutes().routes());
         routes.addAll(new McpRoutes(context, routes, policy).routes());
         routes.addAll(new OpenApiRoutes(context.model(), authenticator::open, routes).routes());

@@ -76,6 +76,11 @@ final class OpenCommits {
         return pairs;
     }
 
+    /** Whether the reads with two names have a noun in common. */
+    static boolean overlap(String one, String other) {
+        return !Collections.disjoint(coveredBy(one), coveredBy(other));
+    }
+
     /** Returns the pairs that a read covers. */
     private static Set<String> coveredBy(String read) {
         return pairs(Stream.of(read.split(",", -1)).flatMap(noun -> Stream.of(noun, noun)));

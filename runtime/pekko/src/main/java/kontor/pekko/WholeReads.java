@@ -30,7 +30,7 @@ final class WholeReads {
     /** A hold takes further reads for this long, or for as long as it has waited for the open transactions. */
     private static final Duration ADMISSION = Duration.ofMillis(100);
 
-    /** The nodes with live queries pause after each hold, so that together they take one of this many parts of the time. */
+    /** The nodes with live queries pause after each hold, so that all holds on a noun together take one of this many parts of the time. */
     private static final int PERIOD = 4;
 
     private static final int READERS = 8;
@@ -109,7 +109,11 @@ final class WholeReads {
                         .takeWhile(Objects::nonNull)
                         .forEach(one -> one.result.completeExceptionally(e));
             }
-            pause(held * (PERIOD * (1L + node.changes().otherListeningNodes()) - 1));
+            long overlapping = queues.keySet().stream()
+                    .filter(other -> OpenCommits.overlap(noun, other))
+                    .count();
+            pause(held
+                    * (PERIOD * Math.max(1, overlapping) * (1L + node.changes().otherListeningNodes()) - 1));
         } while (queues.compute(noun, (_, _) -> queue.isEmpty() ? null : queue) != null);
     }
 

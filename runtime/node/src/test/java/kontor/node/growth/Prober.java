@@ -109,10 +109,12 @@ final class Prober {
                         assertThat(live.status()).as(live.line()).isEqualTo(200);
                     }
                 };
+            // Its query has a new value each time, because an equal one would share an earlier result.
             case String _
             when probe.text().startsWith("POST /live ") ->
                 () -> {
-                    try (var live = new Live(site.root(), "/live", probe.rest().split(" ", 2)[1])) {
+                    try (var live = new Live(
+                            site.root(), "/live", fixtures.fill(probe.rest().split(" ", 2)[1]))) {
                         assertThat(live.line()).contains("\"result\"");
                     }
                 };
