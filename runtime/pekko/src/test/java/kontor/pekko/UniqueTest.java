@@ -79,6 +79,17 @@ class UniqueTest {
     }
 
     @Test
+    void aRefusedCreationReleasesWhatItsRunHadClaimed() {
+        try (var node = FaultyNode.open(folder)) {
+            happens(node, wish("joined", "1", "a", "ada@example.com"));
+            // As if the run had claimed both values, and had lost the address to a question of its rival.
+            node.claim(new Claim("Member", "card", "7", "b", 1));
+            happens(node, wish("joined", "2", "b", "ada@example.com", 7));
+            assertThat(node.claim(new Claim("Member", "card", "7", "probe", 1))).isEmpty();
+        }
+    }
+
+    @Test
     void aRefusalNamesTheOwnerOfTheValue() {
         try (var node = FaultyNode.open(folder)) {
             happens(node, wish("joined", "1", "a", "ada@example.com"));

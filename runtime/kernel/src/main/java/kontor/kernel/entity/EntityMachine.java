@@ -3,6 +3,7 @@ package kontor.kernel.entity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -503,7 +504,10 @@ public final class EntityMachine {
     }
 
     private void stopClaiming(Phase.Claiming claiming, EntityAnswer answer) {
-        release(claiming.values().subList(0, claiming.index()), steps.remove().caller(), answer);
+        // The run may have claimed the later values, too, before it left the step to this entity.
+        var others = new ArrayList<>(claiming.values());
+        others.remove(claiming.index());
+        release(others, steps.remove().caller(), answer);
         afterReleases(null);
     }
 
