@@ -88,9 +88,9 @@ class Attempts {
 
   /** Returns nothing if the request is to be repeated. @param {import("./tokens.js").Token} token */
   async attempt(token) {
-    // Each user has idempotency keys of their own, so the write would take effect again.
-    if (this.request.key !== undefined && (this.sender ?? token.holder) !== token.holder) {
-      this.last = unanswered("the user has changed since the first attempt");
+    // Each user has idempotency keys of their own, so the write would take effect again. With other claims, it could go to another tenant.
+    if (this.request.key !== undefined && (this.sender ?? token.claims) !== token.claims) {
+      this.last = unanswered("the caller has changed since the first attempt; only the first caller may repeat it");
       return undefined;
     }
     const response = await exchange(this.node, this.request, token.headers, this.signal).catch((failure) => {
@@ -101,7 +101,7 @@ class Attempts {
     else if (response?.status === 204) return Exact.parse("{}");
     else if (response && response.status < 300 && jsonOrNull(response.text)) return Exact.parse(response.text);
     else if (response) this.last = refusal(response.status, response.text);
-    if (!isRefusal(this.last)) this.sender = token.holder;
+    if (!isRefusal(this.last)) this.sender = token.claims;
     if (this.last.status === 401 && !token.isRefreshed) this.node.tokens.refused();
     else if (!isTemporary(this.last)) throw this.final(this.last);
     return undefined;

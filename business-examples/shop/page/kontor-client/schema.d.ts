@@ -3,7 +3,6 @@
 import type { Decimal, DecimalInput, ListChange, ListTest, LongInput, NumberChange, OrderTest, Test, TextTest, Through, TimeInput } from "./values.js";
 
 type Shape = string | { [member: string]: Shape };
-export const fields: Record<string, { always: string[]; sometimes: string[] }>;
 export const nouns: Record<string, Shape>;
 export const verbs: Record<string, { payload: Shape; reply?: Shape }>;
 

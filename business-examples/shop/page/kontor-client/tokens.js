@@ -5,15 +5,19 @@ import { jsonOrNull, unanswered } from "./errors.js";
 /** A callback that has not answered for this long is called again. Whichever call answers first counts. */
 const PATIENCE = 10_000;
 
-/** @typedef {{headers: Record<string, string>, holder: string, isRefreshed: boolean}} Token */
+/** The claims that identity providers change with each token of the same user. */
+const OF_ONE_TOKEN = new Set("exp iat nbf jti auth_time nonce at_hash c_hash sid session_state origin_jti event_id aio rh uti xms_ftd xms_idrel fva".split(" "));
 
-/** Tells users apart, as far as a token shows them. @param {string} token */
-function holderOf(token) {
+/** @typedef {{headers: Record<string, string>, holder: string, claims: string, isRefreshed: boolean}} Token */
+
+/** Tells users apart, and by their claims the tenants and roles of one user. Each API key is a caller of its own. @param {string} token */
+function identityOf(token) {
   try {
-    const { iss, sub } = jsonOrNull(atob((token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/")));
-    return JSON.stringify([iss, sub]);
+    const all = jsonOrNull(atob((token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/")));
+    const lasting = Object.keys(all).filter((name) => !OF_ONE_TOKEN.has(name)).sort();
+    return { holder: JSON.stringify([all.iss, all.sub]), claims: JSON.stringify(lasting.map((name) => [name, [all[name]].flat().map((one) => JSON.stringify(one)).sort()])) };
   } catch {
-    return token && "key";
+    return { holder: token, claims: token };
   }
 }
 
@@ -26,6 +30,8 @@ export class Tokens {
   #timer;
   #round = 0;
   #wasRefused = false;
+  /** Is told each token before its first use. @type {(token: Token) => void} */
+  onToken = () => {};
 
   /** @param {import("./index.js").Options["token"]} source */
   constructor(source) {
@@ -66,8 +72,9 @@ export class Tokens {
       if (!/^[!-~]*$/.test(text)) throw new TypeError("the token has spaces or characters outside of ASCII");
       if (round !== this.#round) return;
       this.#wasRefused &&= !refresh;
-      const token = { headers: { ...(text && { Authorization: `Bearer ${text}` }) }, holder: holderOf(text), isRefreshed: refresh };
+      const token = { headers: { ...(text && { Authorization: `Bearer ${text}` }) }, ...identityOf(text), isRefreshed: refresh };
       this.#endRound().forEach((waiter) => waiter.resolve(token));
+      this.onToken(token);
     } catch (failure) {
       if (round === this.#round) this.#endRound().forEach((waiter) => waiter.reject(unanswered(`the token callback has failed (${failure})`, failure)));
     }

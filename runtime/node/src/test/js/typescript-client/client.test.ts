@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { connect, KontorError, type Live, type LiveState, type Options } from "./kontor-client/index.js";
 
-const { KONTOR_URL: url = "", KONTOR_KEY: key = "" } = process.env;
+const { KONTOR_URL: url = "", KONTOR_KEY: key = "", OTHER_KEY: otherKey = "" } = process.env;
 const loan = (id: string) => ({ id, borrower: "ada", guarantors: [], status: "open", amount: "100.00", fee: 0, currency: "CHF", cents: 0 }) as const;
 
 function client(t: TestContext, options: Partial<Options> = {}) {
@@ -57,26 +57,64 @@ test("a value that would silently become another is not sent", async (t) => {
 test("a command whose answers are lost takes effect once", async (t) => {
   await client(t).db.Loan.create(loan("lost"));
   const faults = [() => Promise.reject(new TypeError("reset")), async () => new Response("<h1>Bad Gateway</h1>", { status: 502 })];
-  const { ask } = client(t, { fetch: (...given) => fetch(...given).then((response) => faults.pop()?.() ?? response) });
+  const { ask } = client(t, { token: () => jwt({ tenant: key }), fetch: (...given) => withKeys(...given).then((response) => faults.pop()?.() ?? response) });
 
   assert.equal((await ask("Loan.repay", { id: "lost", amount: 10 })).amount, "90.00");
   assert.equal(faults.length, 0);
   await assert.rejects(ask("Loan.repay", { id: "lost", amount: -1 }), { code: "KON-2500", mayHaveTakenEffect: false });
 });
 
-test("a write is not repeated after a sign-out, and its key tells the outcome later", async (t) => {
-  await client(t).db.Loan.create(loan("left"));
-  const leaving = new AbortController();
-  let [calls, attempts] = [0, 0];
-  const { ask } = client(t, {
-    token: () => (++calls === 1 ? key : void (calls === 3 && leaving.abort())),
-    fetch: (...given) => fetch(...given).then(() => Promise.reject(new TypeError(`reset ${++attempts}`))),
-  });
-  const error = await ask("Loan.repay", { id: "left", amount: 10 }, { signal: leaving.signal }).catch((failure: unknown) => failure);
+/** Stands for the token of an identity provider. `withKeys` exchanges it for the API key among its claims. */
+const jwt = (claims: object) => `e30.${Buffer.from(JSON.stringify({ sub: "ada", jti: Math.random(), ...claims })).toString("base64url")}.`;
+const withKeys: typeof fetch = (address, request) => {
+  const headers = new Headers(request?.headers);
+  const claims = headers.get("Authorization")?.split(".")[1];
+  if (claims) {
+    const { exp, tenant } = JSON.parse(Buffer.from(claims, "base64url").toString());
+    headers.set("Authorization", `Bearer ${exp === 0 ? "expired" : tenant}`);
+  }
+  return fetch(address, { ...request, headers });
+};
 
-  assert.ok(error instanceof KontorError && error.mayHaveTakenEffect);
-  assert.equal(attempts, 1);
-  assert.equal((await client(t).ask("Loan.repay", { id: "left", amount: 10 }, { key: error.key })).amount, "90.00");
+for (const [id, first, next] of [["sign-out", key, undefined], ["change of key", key, otherKey], ["change of tenant", jwt({ tenant: key }), jwt({ tenant: otherKey })]] as const) {
+  test(`a write is not repeated after a ${id}, and its key tells the outcome later`, async (t) => {
+    await client(t).db.Loan.create(loan(id));
+    const leaving = new AbortController();
+    let [calls, attempts] = [0, 0];
+    const { ask } = client(t, {
+      token: () => (++calls === 1 ? first : calls === 2 ? next : void leaving.abort()),
+      fetch: (...given) => withKeys(...given).then(() => Promise.reject(new TypeError(`reset ${++attempts}`))),
+    });
+    const error = await ask("Loan.repay", { id, amount: 10 }, { signal: leaving.signal }).catch((failure: unknown) => failure);
+
+    assert.ok(error instanceof KontorError && error.mayHaveTakenEffect);
+    assert.equal(attempts, 1);
+    assert.equal((await client(t).ask("Loan.repay", { id, amount: 10 }, { key: error.key })).amount, "90.00");
+  });
+}
+
+test("open queries follow a change of tenant, with the next call or else by themselves", async (t) => {
+  let tenant = key;
+  const { live, db } = client(t, { token: () => jwt({ tenant }), fetch: withKeys });
+  const query = live.Borrower.count({ where: { id: "ada" } });
+  const seen: string[] = [];
+  query.subscribe(({ status, data }) => seen.push(`${status} ${data}`));
+  await until(query, ({ data }) => data === 1);
+  await db.Branch.count();
+  tenant = otherKey;
+  await db.Branch.count();
+  assert.equal(seen[2], "stale 1");
+  await until(query, ({ data }) => data === 0);
+  tenant = key;
+
+  await until(query, ({ data }) => data === 1);
+  assert.deepEqual(seen, ["loading undefined", "live 1", "stale 1", "live 0", "stale 0", "live 1"]);
+});
+
+test("a message that is sent again with its key is a duplicate", async (t) => {
+  const { db, send } = client(t);
+  await db.Loan.create(loan("sent"));
+  for (const duplicate of [false, true]) assert.equal((await send("Loan.repay", { id: "sent", amount: 1 }, { key: "sent" })).duplicate, duplicate);
 });
 
 test("a callback that fails or has an old token is asked again, and a new token that is refused ends the call", async (t) => {
@@ -122,9 +160,9 @@ test("a silent connection is stale until one with a new token has the result", a
   await client(t).db.Loan.create({ ...loan("silent"), currency: "€" });
   let [connections, muted] = [0, 0];
   const { live } = client(t, {
-    token: ({ refresh }) => (muted && !refresh ? "expired" : key),
+    token: ({ refresh }) => jwt({ tenant: key, exp: muted && !refresh ? 0 : 1 }),
     async fetch(...given) {
-      const [own, response] = [++connections, await fetch(...given)];
+      const [own, response] = [++connections, await withKeys(...given)];
       const byteByByte = new TransformStream<Uint8Array>({ transform: (bytes, out) => bytes.forEach((byte) => own > muted && out.enqueue(Uint8Array.of(byte))) });
       return new Response(response.body?.pipeThrough(byteByByte), response);
     },
@@ -160,4 +198,11 @@ test("a refused query is tried again for a new listener", async (t) => {
 test("a renamed field fails a read instead of looking empty", async (t) => {
   const { db } = client(t, { fetch: async (...given) => new Response((await (await fetch(...given)).text()).replace("budget", "limit")) });
   await assert.rejects(db.Borrower.get("ada", { expand: ["branch"] }), { code: "KON-1886" });
+});
+
+test("so does one inside a record, also in the result of a write, which has then taken effect", async (t) => {
+  const { db, ask } = client(t, { fetch: async (...given) => new Response((await (await fetch(...given)).text()).replaceAll('"branch"', '"office"')) });
+  await assert.rejects(db.Loan.create({ ...loan("inner"), pledges: [{ branch: "bern" }] }), { code: "KON-1886", mayHaveTakenEffect: true });
+  await assert.rejects(ask("Loan.repay", { id: "inner", amount: 1 }), { code: "KON-1886", mayHaveTakenEffect: true });
+  await assert.rejects(db.Loan.get("inner"), { code: "KON-1886", mayHaveTakenEffect: false });
 });

@@ -72,6 +72,7 @@ final class Attempts {
     private final Nodes nodes;
     private final Request request;
     private final long deadline;
+    private @Nullable Credential credential;
     private int failures;
     private int status;
     private String last = "no attempt was made";
@@ -143,12 +144,12 @@ final class Attempts {
     private HttpRequest http(String address, long wait) {
         var http = HttpRequest.newBuilder(URI.create(address + request.path));
         if (nodes.key != null) {
-            var key = nodes.key.get().strip();
-            // The JDK's own refusal would quote the key.
-            if (!key.matches("[!-~]+")) {
-                throw new IllegalArgumentException("the key is empty, or has spaces or characters outside of ASCII");
+            var next = new Credential(nodes.key.get());
+            // Under another caller's name, a message that has arrived would take effect again.
+            if (credential == null || request.key == null || next.renews(credential)) {
+                credential = next;
             }
-            http.header("Authorization", "Bearer " + key);
+            http.header("Authorization", "Bearer " + credential.text());
         }
         if (request.body != null) {
             http.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(request.body));

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import kontor.sdk.words.Command;
 import kontor.sdk.words.Noun;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +127,27 @@ class RetriesTest {
             assertThat(failure.code()).isEqualTo("KON-1885");
             assertThat(failure.isUndecided()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            one-key             | another-key         | 0
+            {"sub":"a"}         | {"sub":"b"}         | 0
+            {"sub":"a","org":1} | {"sub":"a","org":2} | 0
+            {"sub":"a","exp":1} | {"exp":2,"sub":"a"} | 1
+            """)
+    void aMessageIsRepeatedOnlyAsTheSameCaller(String first, String second, int used) {
+        var tokens = Stream.of(first, second)
+                .map(one -> one.startsWith("{")
+                        ? "e30." + Base64.getUrlEncoder().encodeToString(one.getBytes(UTF_8)) + "."
+                        : one)
+                .toList();
+        script.addAll(List.of(DROP, PONG));
+        try (var changing = KontorClient.at(url).token(tokens.iterator()::next).build()) {
+            changing.ask(PING, new Ping("a"));
+        }
+
+        assertThat(requests.getLast()).contains("Bearer " + tokens.get(used) + " ");
     }
 
     @Test

@@ -1,4 +1,4 @@
-import { KontorError, NO_ANSWER } from "./errors.js";
+import { KontorError, NO_ANSWER, asError } from "./errors.js";
 import { write } from "./json.js";
 import { LiveQueries } from "./live.js";
 import { readsOf } from "./reads.js";
@@ -14,6 +14,15 @@ const LONGEST_PATH = 6000;
  * @typedef {import("./reads.js").Query} Query
  * @typedef {import("./index.js").ChangeOptions} Options
  */
+
+/** A result that cannot be read does not undo its write. @param {import("./json.js").Exact} result @param {import("./json.js").Shape} shape @param {string} key */
+function resultOfWrite(result, shape, key) {
+  try {
+    return result.as(shape);
+  } catch (failure) {
+    throw Object.assign(asError(failure), { key, mayHaveTakenEffect: true });
+  }
+}
 
 /** @param {Node} node @param {string} noun */
 function table(node, noun) {
@@ -34,7 +43,8 @@ function table(node, noun) {
 
   /** @param {string} method @param {string} path @param {string | undefined} body @param {Options} options */
   async function change(method, path, body, { key, version, signal } = {}) {
-    return (await call(node, { method, path, body, key: key ?? randomKey(), version, signal, waits: true })).as({ state: shape });
+    key ??= randomKey();
+    return resultOfWrite(await call(node, { method, path, body, key, version, signal, waits: true }), { state: shape }, key);
   }
 
   return {
@@ -100,7 +110,7 @@ export function connect({ url, token, timeout = 60_000, liveWhenHidden = false, 
     async ask(command, payload, options) {
       const key = options?.key ?? randomKey();
       const done = await post(command, payload, true, { ...options, key });
-      if ("result" in done.value) return done.at("result").as(verbs[command]?.reply);
+      if ("result" in done.value) return resultOfWrite(done.at("result"), verbs[command]?.reply, key);
       const error = [done.value, ...(done.value.runs ?? [])].find((one) => one.error)?.error;
       const detail = `${command} was accepted, but has no reply${error ? `: ${error.detail}` : ""}`;
       throw Object.assign(new KontorError({ code: error?.code ?? NO_ANSWER, detail, status: 200 }), { key, mayHaveTakenEffect: true });

@@ -1,11 +1,11 @@
 // JSON whose decimals and longs keep all their digits.
 
 import { KontorError, UNREADABLE_ANSWER } from "./errors.js";
-import { fields, nouns } from "./schema.js";
+import { nouns } from "./schema.js";
 
 /**
  * Says where a value has such numbers: "decimal", "long", "any", "@Noun" for a reference, or shapes by member, with "*" for any member.
- * A list has the shape of its elements.
+ * A list has the shape of its elements. Under "?", a record has the names of its fields.
  * @typedef {string | {[member: string]: Shape} | undefined} Shape
  */
 
@@ -22,15 +22,16 @@ function member(shape, name) {
 }
 
 /**
- * Refuses a row with a renamed field, which a page would show as empty. A new field does no harm, and a policy may hide a known one.
- * @param {string} noun @param {object} state
+ * Refuses a record with a renamed field, which a page would show as empty. A new field does no harm, and a policy may hide a known one.
+ * @param {Shape} shape @param {object} record
  */
-function requireKnown(noun, state) {
-  const { always = [], sometimes = [] } = fields[noun] ?? {};
-  const missing = always.find((name) => !Object.hasOwn(state, name));
-  const unknown = missing && Object.keys(state).find((name) => !always.includes(name) && !sometimes.includes(name));
+function requireKnown(shape, record) {
+  const own = typeof shape === "string" ? nouns[shape.slice(1)] : shape;
+  const names = typeof own === "object" && typeof own["?"] === "string" ? own["?"].split(" ") : [];
+  const missing = names.find((name) => !Object.hasOwn(record, name));
+  const unknown = missing && Object.keys(record).find((name) => !names.includes(name));
   if (unknown) {
-    const detail = `a ${noun} has '${unknown}' but no '${missing}', so this client is for another release or role; generate it again, and reload the page`;
+    const detail = `the answer has '${unknown}' but no '${missing}', so this client is for another release or role; generate it again, and reload the page`;
     throw new KontorError({ code: UNREADABLE_ANSWER, status: 200, detail });
   }
 }
@@ -67,6 +68,7 @@ export class Exact {
       return isLong && /^-?\d+$/.test(this.texts) ? BigInt(this.texts) : this.value;
     }
     if (typeof this.value !== "object" || this.value === null) return this.value;
+    if (!Array.isArray(this.value)) requireKnown(shape, this.value);
     return this.map((part, name) => part.as(Array.isArray(this.value) || shape === "any" ? shape : member(shape, name)));
   }
 
@@ -74,7 +76,6 @@ export class Exact {
   asRows(noun) {
     if (Array.isArray(this.value)) return this.map((row) => row.asRows(noun));
     if (!this.value) return null;
-    requireKnown(String(noun).slice(1), this.value.state);
     return { ...this.value, state: this.at("state").as(noun), expanded: this.at("expanded").map((rows, field) => rows.asRows(member(noun, field))) };
   }
 }

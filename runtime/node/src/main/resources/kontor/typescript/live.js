@@ -8,6 +8,8 @@ import { backoff, randomKey, retryAfter } from "./requests.js";
 const SILENCE = 15_000;
 /** The queries that a page opens and closes within this time cause one new connection. */
 const GATHERING = 20;
+/** An open connection compares its token with that of the callback at most this often. */
+const TOKEN_CHECK = 5000;
 
 /**
  * @typedef {import("./index.js").LiveState<any>} State
@@ -68,8 +70,9 @@ export class LiveQueries {
   #next;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #watchdog;
-  /** @type {string | undefined} */
-  #holder;
+  /** The token that the results are for. @type {import("./tokens.js").Token | undefined} */
+  #token;
+  #checkedAt = 0;
   /** @type {State | undefined} */
   #closed;
   #failures = 0;
@@ -79,6 +82,7 @@ export class LiveQueries {
   /** @param {import("./requests.js").Node} node @param {boolean} whenHidden */
   constructor(node, whenHidden) {
     this.#node = node;
+    node.tokens.onToken = (token) => this.#followCaller(token);
     if (typeof document === "undefined") return;
     // All tabs of a browser, and the pages behind its back button, share six HTTP/1.1 connections to a host.
     const follow = () => this.#pause(document.hidden && !whenHidden);
@@ -120,6 +124,26 @@ export class LiveQueries {
     this.#schedule(GATHERING);
     tell(own, query.state);
     return () => void (query.listeners.delete(own) && this.#schedule(GATHERING));
+  }
+
+  /** Another user must not see the present results, and for another tenant or role they are not current. @param {import("./tokens.js").Token} token */
+  #followCaller(token) {
+    const before = this.#token ?? token;
+    this.#token = token;
+    this.#checkedAt = performance.now();
+    if (before.claims === token.claims || !this.#queries.size) return;
+    this.#stream?.controller.abort();
+    this.#stream = undefined;
+    this.#schedule(GATHERING);
+    const error = unanswered("the claims of the token have changed");
+    this.#queries.forEach((query) => query.hasEnded || (before.holder === token.holder ? interrupt(query, error, true) : publish(query, LOADING)));
+  }
+
+  /** A callback that fails leaves the connection as it is. @param {AbortSignal} signal */
+  #checkToken(signal) {
+    if (performance.now() - this.#checkedAt < TOKEN_CHECK) return;
+    this.#checkedAt = performance.now();
+    this.#node.tokens.get(signal).catch(() => {});
   }
 
   /** @param {boolean} isPaused */
@@ -179,8 +203,6 @@ export class LiveQueries {
     this.#stream?.controller.abort();
     const { controller } = (this.#stream = { controller: new AbortController(), queries });
     this.#expectData();
-    if ((this.#holder ?? token.holder) !== token.holder) this.#queries.forEach((query) => query.hasEnded || publish(query, LOADING));
-    this.#holder = token.holder;
     const { error, pause } = await this.#follow(queries, token.headers, controller.signal).catch((failure) => ({ error: asError(failure), pause: 0 }));
     if (controller.signal.aborted) return;
     if (error.status === 401) this.#node.tokens.refused();
@@ -204,6 +226,7 @@ export class LiveQueries {
       clearTimeout(this.#watchdog);
       this.#watchdog = undefined;
       this.#expectData();
+      this.#checkToken(signal);
       const lines = decoder.decode(chunk.value, { stream: true }).split("\n");
       lines[0] = rest + lines[0];
       rest = lines.pop() ?? "";

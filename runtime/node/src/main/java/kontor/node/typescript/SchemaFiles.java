@@ -32,7 +32,6 @@ record SchemaFiles(JsonNode layouts) {
                 import type { Decimal, DecimalInput, ListChange, ListTest, LongInput, NumberChange, OrderTest, Test, TextTest, Through, TimeInput } from "./values.js";
 
                 type Shape = string | { [member: string]: Shape };
-                export const fields: Record<string, { always: string[]; sometimes: string[] }>;
                 export const nouns: Record<string, Shape>;
                 export const verbs: Record<string, { payload: Shape; reply?: Shape }>;
                 """
@@ -142,7 +141,6 @@ record SchemaFiles(JsonNode layouts) {
     String shapes() {
         return String.join(
                 "\n",
-                constant("fields", "nouns", SchemaFiles::fieldNames),
                 constant("nouns", "nouns", SchemaFiles::nounShape),
                 constant("verbs", "verbs", SchemaFiles::verbShape));
     }
@@ -158,13 +156,6 @@ record SchemaFiles(JsonNode layouts) {
         return layout.path("partlyHidden").valueStream().map(JsonNode::asText).toList();
     }
 
-    private static JsonNode fieldNames(JsonNode layout) {
-        var sometimes = partlyHidden(layout);
-        var always =
-                ValueSchema.of(layout.path("read")).fields((name, _) -> name).filter(name -> !sometimes.contains(name));
-        return Json.object().<ObjectNode>set("always", Json.of(always.toList())).set("sometimes", Json.of(sometimes));
-    }
-
     private static JsonNode nounShape(JsonNode layout) {
         // A row is created with all its fields, also with those that the caller cannot read.
         var shape = (ObjectNode) ValueSchema.of(layout.path(layout.has("create") ? "create" : "read"))
@@ -177,7 +168,7 @@ record SchemaFiles(JsonNode layouts) {
             }
             record.put(names.getLast(), "@" + reference.path("noun").asText());
         }
-        return shape;
+        return ValueSchema.of(layout.path("read")).withNames(shape);
     }
 
     private static JsonNode verbShape(JsonNode layout) {

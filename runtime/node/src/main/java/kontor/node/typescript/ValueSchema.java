@@ -2,6 +2,7 @@ package kontor.node.typescript;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -157,18 +158,23 @@ record ValueSchema(JsonNode schema, boolean isNullable) {
         return isNumeric() ? orNull("NumberChange<" + presentType(Use.INPUT) + ">") : type(Use.INPUT);
     }
 
-    /** Returns where it has exact numbers, as json.js describes; a missing node if it has none. */
+    /** Returns its exact numbers and records, as json.js describes; a missing node if it has none. */
     JsonNode shape() {
         return switch (kind()) {
             case DECIMAL, LONG, ANY -> Json.of(kind().name().toLowerCase(Locale.ROOT));
             case LIST -> element().shape();
             case MAP -> shapes(Stream.of(Map.entry("*", element())));
-            case RECORD -> shapes(fields(Map::entry));
+            case RECORD -> withNames(shapes(fields(Map::entry)));
             case TEXT, INSTANT, NUMBER, BOOLEAN, CHOICE -> MissingNode.getInstance();
         };
     }
 
-    private static JsonNode shapes(Stream<Map.Entry<String, ValueSchema>> members) {
+    /** Adds the names of its fields to the shape of a record. */
+    ObjectNode withNames(ObjectNode shape) {
+        return shape.put("?", fields((name, _) -> name).collect(Collectors.joining(" ")));
+    }
+
+    private static ObjectNode shapes(Stream<Map.Entry<String, ValueSchema>> members) {
         var shapes = Json.object();
         members.forEach(member -> shapes.set(member.getKey(), member.getValue().shape()));
         return shapes.removeIf(JsonNode::isMissingNode);

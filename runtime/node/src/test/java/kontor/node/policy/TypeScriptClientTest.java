@@ -85,7 +85,13 @@ class TypeScriptClientTest {
         var clerk = Lending.clerk(site, "alpha");
 
         assertThat(node(
-                        Map.of("KONTOR_URL", clerk.url(), "KONTOR_KEY", clerk.key()),
+                        Map.of(
+                                "KONTOR_URL",
+                                clerk.url(),
+                                "KONTOR_KEY",
+                                clerk.key(),
+                                "OTHER_KEY",
+                                Lending.clerk(site, "beta").key()),
                         "--test-reporter=tap",
                         "built/client.test.js"))
                 .containsPattern("# pass [1-9]");
