@@ -33,6 +33,7 @@ import kontor.kernel.text.InstantText;
 import kontor.kernel.where.FilterTranslation;
 import kontor.kernel.where.Matching;
 import kontor.sdk.spi.Code;
+import kontor.sdk.words.Change;
 import org.jspecify.annotations.Nullable;
 
 /** Decides and evolves: pure functions over an entity's state. */
@@ -276,8 +277,19 @@ public final class Entities {
             return;
         }
         var fit = Fit.field(after, field, pointer);
-        problems.addAll(fit.problems());
+        for (var problem : fit.problems()) {
+            problems.add(
+                    change.kind() == Change.Kind.ADD && noun.shape().isPersonal(field) ? withoutSum(problem) : problem);
+        }
         state.set(field.name(), fit.value());
+    }
+
+    // The sum reveals the stored value. A run that has not read the person would keep it in its error after an erasure.
+    private static Problem withoutSum(Problem problem) {
+        int value = problem.detail().indexOf(", got ");
+        return new Problem(
+                problem.pointer(),
+                value < 0 ? "the sum does not fit the field" : problem.detail().substring(0, value));
     }
 
     private static JsonNode sum(
