@@ -84,12 +84,31 @@ final class Attempts {
         this.deadline = System.nanoTime() + nodes.patience.toNanos();
     }
 
+    /** Like {@link #answer()}, after a first attempt at the message's owner. If that node fails, most of the time is left for the others. */
+    JsonNode answer(String owner, Runnable ifDown) {
+        try {
+            var response = exchange(owner, left().dividedBy(3));
+            if (response == null || isOfFailedNode(response)) {
+                ifDown.run();
+                nodes.current.updateAndGet(turn -> addressAt(turn).equals(owner) ? turn + 1 : turn);
+                failures++;
+            } else if (decide(response) instanceof JsonNode decided) {
+                return decided;
+            } else {
+                pause(retryAfter(response.headers()));
+            }
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        }
+        return answer();
+    }
+
     /** Returns the body of the first answer that decides the call. */
     JsonNode answer() {
         try {
             while (true) {
                 int turn = nodes.current.get();
-                var response = exchange(nodes.addresses.get(Math.floorMod(turn, nodes.addresses.size())));
+                var response = exchange(addressAt(turn), left());
                 var decided = response == null ? null : decide(response);
                 if (decided != null) {
                     return decided;
@@ -100,10 +119,25 @@ final class Attempts {
                 pause(response == null ? Duration.ZERO : retryAfter(response.headers()));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            cause = e;
-            throw unanswered("was interrupted");
+            throw interrupted(e);
         }
+    }
+
+    private CallFailedException interrupted(InterruptedException e) {
+        Thread.currentThread().interrupt();
+        cause = e;
+        return unanswered("was interrupted");
+    }
+
+    private String addressAt(int turn) {
+        return nodes.addresses.get(Math.floorMod(turn, nodes.addresses.size()));
+    }
+
+    // A proxy may answer anything for a node that is gone.
+    private static boolean isOfFailedNode(HttpResponse<byte[]> response) {
+        return response.statusCode() > 500
+                || (response.statusCode() >= 300
+                        && !WireJson.parse(response.body()).has("code"));
     }
 
     private Duration left() {
@@ -111,8 +145,7 @@ final class Attempts {
     }
 
     /** Returns null if the connection fails or stays silent. */
-    private @Nullable HttpResponse<byte[]> exchange(String address) throws InterruptedException {
-        var left = left();
+    private @Nullable HttpResponse<byte[]> exchange(String address, Duration left) throws InterruptedException {
         long wait = request.waits ? Math.clamp(left.toSeconds() - 1, 1, LONGEST_WAIT.toSeconds()) : 0;
         var pending = nodes.http.sendAsync(http(address, wait), BodyHandlers.ofByteArray());
         try {

@@ -46,8 +46,10 @@ public final class KontorClient implements AutoCloseable {
 
     private final Nodes nodes;
     private final boolean ownsHttp;
+    private final @Nullable Owners owners;
 
-    private KontorClient(Nodes nodes, boolean ownsHttp) {
+    private KontorClient(Nodes nodes, boolean ownsHttp, boolean sendsToOwners) {
+        this.owners = sendsToOwners && nodes.addresses().size() > 1 ? new Owners(nodes) : null;
         this.nodes = nodes;
         this.ownsHttp = ownsHttp;
     }
@@ -75,6 +77,7 @@ public final class KontorClient implements AutoCloseable {
         private @Nullable Supplier<String> key;
         private Duration patience = Duration.ofMinutes(1);
         private @Nullable HttpClient http;
+        private boolean sendsToOwners;
 
         private Builder(List<String> addresses) {
             this.addresses = addresses;
@@ -107,6 +110,15 @@ public final class KontorClient implements AutoCloseable {
             return this;
         }
 
+        /**
+         * Sends each message to the node that owns its subject, which saves the cluster from forwarding it. Give the address of each node for this;
+         * the client contacts no others. A {@link #token} is then also asked for on background threads.
+         */
+        public Builder sendToOwners(boolean enabled) {
+            this.sendsToOwners = enabled;
+            return this;
+        }
+
         /** Returns the client. It connects with its first call. */
         public KontorClient build() {
             var used = Objects.requireNonNullElseGet(
@@ -115,7 +127,8 @@ public final class KontorClient implements AutoCloseable {
                             .version(HttpClient.Version.HTTP_1_1)
                             .connectTimeout(Duration.ofSeconds(5))
                             .build());
-            return new KontorClient(new Nodes(used, addresses, new AtomicInteger(), key, patience), http == null);
+            return new KontorClient(
+                    new Nodes(used, addresses, new AtomicInteger(), key, patience), http == null, sendsToOwners);
         }
     }
 
@@ -164,8 +177,14 @@ public final class KontorClient implements AutoCloseable {
         }
         var body = WireJson.text(Objects.requireNonNull(payload, "payload"));
         var name = verb.name() + " with the key '" + key + "'";
-        return new Attempts(nodes, new Request(name, "/verbs/" + encoded(verb.name()), body, encoded(key), waits))
-                .answer();
+        var attempts =
+                new Attempts(nodes, new Request(name, "/verbs/" + encoded(verb.name()), body, encoded(key), waits));
+        var known = owners;
+        if (known != null
+                && known.of(verb.name(), WireJson.parse(body.getBytes(UTF_8)), encoded(key)) instanceof String owner) {
+            return attempts.answer(owner, () -> known.forget(owner));
+        }
+        return attempts.answer();
     }
 
     // --- health
@@ -312,6 +331,9 @@ public final class KontorClient implements AutoCloseable {
     /** Waits for the calls under way, and closes the connections. */
     @Override
     public void close() {
+        if (owners != null) {
+            owners.close();
+        }
         if (ownsHttp) {
             nodes.http().close();
         }

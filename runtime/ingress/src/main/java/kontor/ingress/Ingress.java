@@ -65,6 +65,7 @@ import kontor.ingress.routes.operations.RulePauseRoutes;
 import kontor.ingress.routes.operations.RunExport;
 import kontor.ingress.routes.operations.RunsRoutes;
 import kontor.ingress.routes.operations.SchedulesRoutes;
+import kontor.ingress.routes.operations.ShardsRoute;
 import kontor.ingress.routes.operations.SignInRoutes;
 import kontor.ingress.routes.operations.WhatIfRoutes;
 import kontor.ingress.routes.tables.LayoutsRoute;
@@ -363,6 +364,7 @@ public final class Ingress implements AutoCloseable {
         routes.addAll(new PauseRoutes(context.gateway().nodePause()).routes());
         routes.addAll(new RulePauseRoutes(context).routes());
         routes.addAll(new OverviewRoutes(context, sampler, does).routes());
+        routes.add(new ShardsRoute(context).route());
         if (deployed.inventory() != null) {
             routes.addAll(new ReleaseRoutes(context, deployed.inventory(), () -> problems).routes());
             routes.add(new RunExport(context, deployed.inventory()).route());

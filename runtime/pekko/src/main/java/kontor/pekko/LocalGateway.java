@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.flow.FlowFigures;
 import kontor.kernel.guard.Guard;
@@ -95,6 +96,13 @@ final class LocalGateway implements Gateway {
     @Override
     public CompletionStage<Boolean> isForgotten(String person) {
         return node.store().isForgotten(person);
+    }
+
+    @Override
+    public List<Boolean> ownShards() {
+        return IntStream.range(0, node.settings().shards())
+                .mapToObj(shard -> !isStopping && node.localShards().of(shard).isDone())
+                .toList();
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class KontorAutoConfiguration {
         return KontorClient.at(properties.url().toArray(String[]::new))
                 .key(properties.key())
                 .patience(properties.patience())
+                .sendToOwners(properties.sendToOwners())
                 .build();
     }
 

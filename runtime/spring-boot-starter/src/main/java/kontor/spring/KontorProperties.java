@@ -15,6 +15,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param key an API key; blank for an open node
  * @param patience the time limit of a call with all its attempts
  * @param healthTimeout the time limit of the health check
+ * @param sendToOwners whether each message goes to the node that owns its subject
  */
 @ConfigurationProperties("kontor")
 record KontorProperties(
@@ -25,7 +26,9 @@ record KontorProperties(
         Duration patience,
 
         @DefaultValue("4s") @DurationUnit(ChronoUnit.SECONDS)
-        Duration healthTimeout) {
+        Duration healthTimeout,
+
+        boolean sendToOwners) {
     @Override
     public String toString() {
         return "KontorProperties" + url;

@@ -60,6 +60,15 @@ class RoleLeaksTest {
     }
 
     @Test
+    void theShardsNameOnlyTheVerbsThatTheCallerMaySend() {
+        var shards = office.as("write:Customer.signup").get("/shards").json();
+        assertThat(shards.path("subjects")).hasToString("{\"Customer.signup\":\"id\"}");
+        assertThat(shards.path("owned"))
+                .isNotEmpty()
+                .hasSize(shards.path("count").asInt());
+    }
+
+    @Test
     void everyWayToAnEntityNeedsItsNoun() {
         var other = office.as("read:Usage", "write:Usage");
         var account = "/db/Account/" + ADA;

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import kontor.sdk.spi.SubjectHash;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -111,13 +112,6 @@ public final class Ids {
 
     /** Returns the number from which a subject's shard follows. */
     public static int spread(String subject) {
-        int h = 0x811c9dc5;
-        for (int i = 0; i < subject.length(); i++) {
-            h = (h ^ subject.charAt(i)) * 0x01000193;
-        }
-        h ^= h >>> 16;
-        h *= 0x85ebca6b;
-        h ^= h >>> 13;
-        return h;
+        return SubjectHash.of(subject);
     }
 }

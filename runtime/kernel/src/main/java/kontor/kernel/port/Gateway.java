@@ -138,6 +138,12 @@ public interface Gateway {
     /** The nodes, this one first. */
     List<Member> members();
 
+    /** Tells for each shard, by its number, whether it is running on this node. */
+    @ApiStatus.Internal
+    default List<Boolean> ownShards() {
+        return List.of();
+    }
+
     /** The keys of the shared settings in which other nodes differ from this one, by their host and port. */
     default Map<String, List<String>> differingSettings() {
         return Map.of();

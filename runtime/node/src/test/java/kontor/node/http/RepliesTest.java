@@ -106,7 +106,8 @@ class RepliesTest {
         keys();
         subscriptions();
         files();
-        var plain = "/rules /figures /cluster /releases /verify /health/alive /health/ready /auth /auth/me /roles";
+        var plain =
+                "/rules /figures /cluster /shards /releases /verify /health/alive /health/ready /auth /auth/me /roles";
         Stream.of(plain.split(" ")).forEach(RepliesTest::get);
         get("/pause");
         get("/abandoned");
