@@ -21,6 +21,7 @@ import kontor.harness.load.Template;
 import kontor.harness.load.Traffic;
 import kontor.harness.report.Figure;
 import kontor.harness.report.Sample;
+import kontor.kernel.message.Ids;
 import org.jspecify.annotations.Nullable;
 
 /** Kontor as a contender: one node, the nodes of a cluster with their store, or an externally started node. */
@@ -166,6 +167,24 @@ public final class Kontor implements Bank {
         var request = Template.post("/events", event("Counter.track", "{\"id\":\"k" + SLOT + "\",\"n\":1}"), WAIT);
         var traffic = new Traffic(number -> request.with(keys.applyAsLong(number)), 200);
         return new Job(traffic, this::usage, "increments", null);
+    }
+
+    /** Like {@link #track}, but each node gets only those of so many counters that it owns, as from a client that sends to the owners. */
+    public Job trackAtOwners(long keys) {
+        var job = track(key -> key);
+        var ofKey = job.traffic().requests();
+        var traffic = new Traffic(ofKey, 200, null, address -> {
+            var shards = servers.get(addresses().indexOf(address)).get("/shards");
+            var owned = shards.path("owned").valueStream().map(JsonNode::asInt).toList();
+            var own = LongStream.range(0, keys)
+                    .filter(key -> owned.isEmpty()
+                            || owned.contains(Ids.shard(
+                                    "k" + Template.digits(key),
+                                    shards.path("count").asInt())))
+                    .toArray();
+            return number -> ofKey.apply(own.length == 0 ? 0 : own[(int) Traffic.scatter(number, own.length)]);
+        });
+        return new Job(traffic, job.effects(), job.name(), null);
     }
 
     /** Requests whose rule takes so many steps of own code, and makes so many updates. */

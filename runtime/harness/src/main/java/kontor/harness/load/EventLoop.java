@@ -12,10 +12,12 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -36,6 +38,7 @@ final class EventLoop implements Closeable {
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Histogram latencies = new Histogram(3);
     private final Map<String, Long> failures = new TreeMap<>();
+    private final Map<InetSocketAddress, LongFunction<byte[]>> byServer = new HashMap<>();
     private long began;
     private long lastResponse;
     private long sent;
@@ -45,6 +48,7 @@ final class EventLoop implements Closeable {
     private final class Connection {
         final int index;
         final InetSocketAddress server;
+        final LongFunction<byte[]> requests;
         final SocketChannel channel;
         final SelectionKey key;
         final Response response = new Response();
@@ -55,6 +59,7 @@ final class EventLoop implements Closeable {
         Connection(int index) throws IOException {
             this.index = index;
             server = balancer.serverOf(index);
+            requests = byServer.computeIfAbsent(server, traffic.forServer());
             channel = SocketChannel.open(server);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             key = channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
@@ -145,7 +150,7 @@ final class EventLoop implements Closeable {
             var connection = idle.remove();
             connection.number = firstNumber + sent++;
             connection.since = due;
-            connection.output = ByteBuffer.wrap(traffic.requests().apply(connection.number));
+            connection.output = ByteBuffer.wrap(connection.requests.apply(connection.number));
             try {
                 write(connection);
             } catch (IOException e) {

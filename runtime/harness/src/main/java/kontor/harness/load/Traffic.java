@@ -1,6 +1,8 @@
 package kontor.harness.load;
 
+import java.net.InetSocketAddress;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param requests the bytes of the request with a number; numbers count from 0 and are never used twice
  * @param status the status of a success
  * @param body tests the body of the response to the request with a number; null where the status is enough
+ * @param forServer gives the requests for one server at the start of a load
  */
 public record Traffic(
-        LongFunction<byte[]> requests, int status, @Nullable BiPredicate<Long, String> body) {
+        LongFunction<byte[]> requests,
+        int status,
+        @Nullable BiPredicate<Long, String> body,
+        Function<InetSocketAddress, LongFunction<byte[]>> forServer) {
+    /** Traffic that is the same for all servers. */
+    public Traffic(LongFunction<byte[]> requests, int status, @Nullable BiPredicate<Long, String> body) {
+        this(requests, status, body, _ -> requests);
+    }
+
     /** Traffic whose responses are judged by their status. */
     public Traffic(LongFunction<byte[]> requests, int status) {
         this(requests, status, null);

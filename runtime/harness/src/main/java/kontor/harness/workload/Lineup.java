@@ -11,6 +11,7 @@ import kontor.harness.contender.Node;
 import kontor.harness.contender.Postgres;
 import kontor.harness.contender.Restate;
 import kontor.harness.contender.StoreServer;
+import kontor.harness.contender.Temporal;
 import kontor.harness.report.Text;
 import kontor.harness.system.Folders;
 
@@ -76,6 +77,9 @@ final class Lineup implements AutoCloseable {
         if (session.options.peers.contains(Options.Peer.RESTATE)) {
             add(new Restate(session.sources, folder("restate"), false));
             add(new Restate(session.sources, folder("restate-tuned"), true));
+        }
+        if (session.options.peers.contains(Options.Peer.TEMPORAL)) {
+            add(new Temporal(session.sources, folder("temporal")));
         }
         if (session.options.peers.contains(Options.Peer.DBOS)) {
             add(new Postgres(session.sources, "dbos", folder("dbos")));

@@ -27,6 +27,7 @@ public final class Options {
     enum Peer {
         POSTGRES,
         RESTATE,
+        TEMPORAL,
         DBOS
     }
 
@@ -58,7 +59,8 @@ public final class Options {
             names = "--peer",
             split = ",",
             paramLabel = "PEER",
-            description = "The systems to compare with: postgres, restate (default and tuned settings) or dbos.")
+            description =
+                    "The systems to compare with: postgres, restate (default and tuned settings), dbos or temporal (its development server).")
     List<Peer> peers = List.of();
 
     @Option(
@@ -153,6 +155,9 @@ public final class Options {
             description =
                     "For rolling, start the cluster with the build of --against, and restart its nodes with this build.")
     boolean upgrade;
+
+    @Option(names = "--to-owners", description = "For track, send each event to the node that owns its counter.")
+    boolean toOwners;
 
     @Option(
             names = "--over",
@@ -278,13 +283,8 @@ public final class Options {
                         unless(
                                 !rates.isEmpty() || !phases.contains(Phase.OPEN) || phases.contains(Phase.SATURATION),
                                 "--load open needs a rate: give --rate, or add saturation to --load"),
-                        unless(
-                                peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
-                                "the peers have no program for " + workloads
-                                        + ", only for track, hot, transfer, signup, small-signup and growth"),
-                        unless(
-                                !transfers || peers.stream().allMatch(Peer.POSTGRES::equals),
-                                "only the peer postgres has a program for transfer"),
+                        peerWithoutProgram(workloads),
+                        unless(!toOwners || workloads.equals(List.of(Workload.TRACK)), "--to-owners is for track"),
                         unless(!transfers || keys >= 2, "--keys is " + keys + "; transfer needs 2 wallets or more"),
                         unless(
                                 nodes.isEmpty() || workloads.stream().allMatch(Workload::hasClusters),
@@ -408,5 +408,18 @@ public final class Options {
 
     Duration round() {
         return Time.seconds(seconds);
+    }
+
+    private Optional<String> peerWithoutProgram(List<Workload> workloads) {
+        return unless(
+                        peers.isEmpty() || workloads.stream().anyMatch(Workload::hasPeers),
+                        "the peers have no program for " + workloads
+                                + ", only for track, hot, transfer, signup, small-signup and growth")
+                .or(() -> unless(
+                        !workloads.contains(Workload.TRANSFER) || peers.stream().allMatch(Peer.POSTGRES::equals),
+                        "only the peer postgres has a program for transfer"))
+                .or(() -> unless(
+                        !peers.contains(Peer.TEMPORAL) || workloads.stream().allMatch(Workload::isTrack),
+                        "the peer temporal has a program only for track and hot"));
     }
 }

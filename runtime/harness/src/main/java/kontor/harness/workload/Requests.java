@@ -26,18 +26,30 @@ final class Requests {
     }
 
     static void track(Session session, Table table) {
-        count(session, table, keys(session.options.keys));
-    }
-
-    static void hot(Session session, Table table) {
-        count(session, table, keys(1));
-    }
-
-    private static void count(Session session, Table table, LongUnaryOperator keys) {
+        long keys = session.options.keys;
         withLineup(
                 session,
                 List.of(session.sources.benchJar()),
-                lineup -> measure(session, table, "", trackers(session, lineup, keys)));
+                lineup -> measure(
+                        session,
+                        table,
+                        "",
+                        lineup.all().stream()
+                                .map(contender -> new Driver(
+                                        session,
+                                        contender,
+                                        session.options.toOwners && contender instanceof Kontor kontor
+                                                ? kontor.trackAtOwners(keys)
+                                                : contender.track(keys(keys))))
+                                .toList()));
+    }
+
+    static void hot(Session session, Table table) {
+
+        withLineup(
+                session,
+                List.of(session.sources.benchJar()),
+                lineup -> measure(session, table, "", trackers(session, lineup, keys(1))));
     }
 
     /** Starts all contenders, and gives them to a measurement. Clusters of different sizes run side by side, so that they can alternate. */

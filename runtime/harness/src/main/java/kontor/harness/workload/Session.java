@@ -12,6 +12,7 @@ import kontor.harness.contender.Build;
 import kontor.harness.contender.Postgres;
 import kontor.harness.contender.Restate;
 import kontor.harness.contender.Sources;
+import kontor.harness.contender.Temporal;
 import kontor.harness.report.Plot;
 import kontor.harness.report.Report;
 import kontor.harness.report.Table;
@@ -38,6 +39,9 @@ public final class Session implements AutoCloseable {
         }
         if (options.peers.contains(Options.Peer.DBOS)) {
             Postgres.prepare(sources, "dbos", report::progress);
+        }
+        if (options.peers.contains(Options.Peer.TEMPORAL)) {
+            Temporal.prepare(sources, report::progress);
         }
         if (options.peers.contains(Options.Peer.RESTATE)) {
             Restate.prepare(sources, report::progress);

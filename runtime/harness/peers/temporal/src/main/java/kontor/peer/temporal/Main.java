@@ -1,0 +1,83 @@
+package kontor.peer.temporal;
+
+import io.javalin.Javalin;
+import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
+import io.temporal.client.UpdateOptions;
+import io.temporal.client.WithStartWorkflowOperation;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerFactoryOptions;
+import io.temporal.worker.WorkerOptions;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Javalin on virtual threads, and a worker. Arguments: the program's port, and the server's. */
+public final class Main {
+    private static final String TASK_QUEUE = "counters";
+
+    /** With fewer than there are counters, requests would replay histories. */
+    private static final int CACHED_WORKFLOWS = 10_000;
+
+    private final WorkflowClient client;
+    private final Set<String> started = ConcurrentHashMap.newKeySet();
+
+    private Main(String serverPort) {
+        var target = WorkflowServiceStubsOptions.newBuilder().setTarget("127.0.0.1:" + serverPort);
+        client = WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(target.build()));
+    }
+
+    public static void main(String[] arguments) {
+        var main = new Main(arguments[1]);
+        main.startWorker();
+        Javalin.create(javalin -> {
+                    javalin.useVirtualThreads = true;
+                    javalin.showJavalinBanner = false;
+                })
+                .post("/track/{id}", call -> call.result(Long.toString(main.increment(call.pathParam("id")))))
+                .get("/usage", call -> call.result(Long.toString(main.total())))
+                .start("127.0.0.1", Integer.parseInt(arguments[0]));
+    }
+
+    // The timeouts are long because the benchmark saturates the machine.
+    private void startWorker() {
+        var cache = WorkerFactoryOptions.newBuilder()
+                .setUsingVirtualWorkflowThreads(true)
+                .setWorkflowCacheSize(CACHED_WORKFLOWS)
+                .setMaxWorkflowThreadCount(2 * CACHED_WORKFLOWS);
+        var polling = WorkerOptions.newBuilder()
+                .setUsingVirtualThreads(true)
+                .setMaxConcurrentWorkflowTaskPollers(64)
+                .setStickyQueueScheduleToStartTimeout(Duration.ofSeconds(30))
+                .setDefaultDeadlockDetectionTimeout(9_000);
+        var workers = WorkerFactory.newInstance(client, cache.build());
+        workers.newWorker(TASK_QUEUE, polling.build()).registerWorkflowImplementationTypes(CounterWorkflow.class);
+        workers.start();
+    }
+
+    private long increment(String id) {
+        if (started.contains(id)) {
+            return client.newWorkflowStub(Counter.class, id).increment();
+        }
+        var options = WorkflowOptions.newBuilder()
+                .setTaskQueue(TASK_QUEUE)
+                .setWorkflowId(id)
+                .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING);
+        var counter = client.newWorkflowStub(Counter.class, options.build());
+        long count = WorkflowClient.executeUpdateWithStart(
+                counter::increment,
+                UpdateOptions.<Long>newBuilder().build(),
+                new WithStartWorkflowOperation<>(counter::keep, 0L));
+        started.add(id);
+        return count;
+    }
+
+    private long total() {
+        return started.parallelStream()
+                .mapToLong(id -> client.newWorkflowStub(Counter.class, id).count())
+                .sum();
+    }
+}
