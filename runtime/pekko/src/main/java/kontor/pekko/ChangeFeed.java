@@ -88,7 +88,7 @@ final class ChangeFeed {
 
     /** Announces a write once it has completed. One that has failed may have been stored all the same. */
     CompletionStage<Void> after(Write write, CompletionStage<Void> completion) {
-        var _ = completion.whenComplete((_, _) -> {
+        return completion.whenComplete((_, _) -> {
             if (!listeners.isEmpty() || !leases.isEmpty()) {
                 written.add(write);
                 if (isGathering.compareAndSet(false, true)) {
@@ -98,7 +98,6 @@ final class ChangeFeed {
                 }
             }
         });
-        return completion;
     }
 
     private synchronized void announce() {

@@ -36,6 +36,20 @@ record EntityCall(NodeContext node, Model model, LocalShard own, EntityRequest r
         return new EntityRouting(this, request).elsewhere();
     }
 
+    /** Asks an entity of another shard to take part in a transaction. */
+    CompletionStage<EntityAnswer> prepare() {
+        var shard = node.localShards().of(node.shardOf(request.id())).getNow(null);
+        if (shard == null || !shard.incarnation().hasNeighbours()) {
+            return ask(request);
+        }
+        var answer = new CompletableFuture<EntityAnswer>();
+        shard.entities()
+                .tell(new Routed.InsideStep(
+                        request,
+                        shard.incarnation().callerFrom(own.incarnation(), new LocalEntities.Caller(answer), answer)));
+        return inTime(answer);
+    }
+
     /** Takes a step that has arrived from another node. If its shard has moved on, the region forwards it. */
     static CompletionStage<EntityAnswer> arrived(NodeContext node, EntityRequest request) {
         var shard = node.localShards().of(node.shardOf(request.id())).getNow(null);

@@ -1,10 +1,12 @@
 package kontor.pekko;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import kontor.kernel.shard.Incarnation;
+import kontor.kernel.shard.JointLog;
 import kontor.kernel.shard.ShardCommand;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -12,6 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 final class LocalShards {
     private final Map<Integer, CompletableFuture<LocalShard>> shards = new ConcurrentHashMap<>();
     private final Map<Integer, CompletionStage<?>> lastWrites = new ConcurrentHashMap<>();
+    private final Map<WriteFence, JointLog> jointLogs = new HashMap<>();
 
     /**
      * A shard actor that is up.
@@ -33,6 +36,12 @@ final class LocalShards {
         void tell(ShardCommand command) {
             actor.tell(new Routed.Command(shard, command));
         }
+    }
+
+    /** Returns the log that the shards behind a fence share. Shards behind an earlier fence can write nothing more. */
+    synchronized JointLog jointLog(NodeContext node, WriteFence fence) {
+        jointLogs.keySet().removeIf(WriteFence::isClosed);
+        return jointLogs.computeIfAbsent(fence, _ -> new JointLog(new JointWriter(node, fence)));
     }
 
     /** Completes with the shard's actor, immediately or when it is next up. */

@@ -177,8 +177,8 @@ final class OpenCommits {
             }
         }
 
-        void writing(ShardRecord record) {
-            for (var event : record.events()) {
+        void writing(List<ShardEvent> events) {
+            for (var event : events) {
                 if (event instanceof ShardEvent.FlowMoved(var name, TransactionRow.Decision decision)
                         && !open.containsKey(name)) {
                     begin(decision, Objects.requireNonNullElse(asked.remove(decision.run()), Set.of(ANY)));

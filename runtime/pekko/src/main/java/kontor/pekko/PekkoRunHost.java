@@ -184,11 +184,17 @@ final class PekkoRunHost implements RunHost {
 
     @Override
     public CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
+        if (localShard.incarnation().isAheadOfStore(noun, id)) {
+            awaitDurable();
+        }
         return localShard.incarnation().entity(noun, id);
     }
 
     @Override
     public CompletionStage<Boolean> isForgotten(String person) {
+        if (localShard.incarnation().isAheadOfStore(person)) {
+            awaitDurable();
+        }
         return node.store().isForgotten(person);
     }
 
@@ -353,7 +359,7 @@ final class PekkoRunHost implements RunHost {
         var answers = new ArrayList<CompletionStage<EntityAnswer>>();
         for (var request : requests) {
             var call = new EntityCall(node, model, localShard, begin(request).request());
-            answers.add(localShard.incarnation().contains(request.id()) ? call.inside() : call.ask(call.request()));
+            answers.add(localShard.incarnation().contains(request.id()) ? call.inside() : call.prepare());
         }
         return answers.stream().map(this::available).toList();
     }

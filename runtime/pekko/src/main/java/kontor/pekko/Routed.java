@@ -116,7 +116,7 @@ public sealed interface Routed {
         }
     }
 
-    /** A step of a run of the entity's own shard. */
+    /** A step of a run of the entity's own shard, or of a {@link Incarnation.Neighbour}. */
     record InsideStep(EntityRequest request, Incarnation.Insider caller) implements ForEntity {
         @Override
         public String noun() {

@@ -21,6 +21,7 @@ import kontor.kernel.shard.Incarnation;
 import kontor.kernel.shard.Out;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardDriver;
+import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardMachine;
 import kontor.kernel.shard.ShardQueries;
 import kontor.kernel.shard.ShardRecord;
@@ -127,6 +128,13 @@ final class ShardActor {
         this.recovered = new RecoveredCommits(snapshot);
         this.commits = node.commits().started(snapshot, node.model());
         this.driver = new ShardDriver(machine, snapshot, epoch, now(), new DriverHost());
+        if (node.store().joinsWrites()) {
+            driver.join(
+                    node.localShards().jointLog(node, fence),
+                    incarnation,
+                    this::enqueue,
+                    action -> self.tell(new Task(action)));
+        }
         driver.flush();
         node.localShards().up(localShard);
         fence.watch(shard, () -> self.tell(new Task(driver::abort)));
@@ -295,12 +303,16 @@ final class ShardActor {
     }
 
     private void written(ShardRecord record) {
+        noteDurable(record);
+        driver.written();
+    }
+
+    private void noteDurable(ShardRecord record) {
         incarnation.written(record);
         recovered.written(record);
         commits.written(record);
         node.status().record(record.events());
         record.entities().forEach(stored -> EntityActor.announce(node, stored));
-        driver.written();
     }
 
     private void refused(ShardRecord record, Throwable failure) {
@@ -316,10 +328,26 @@ final class ShardActor {
         @Override
         public void write(ShardRecord record) {
             idleNudges = 0;
-            commits.writing(record);
+            commits.writing(record.events());
             lastWrite = node.write(record, fence);
             lastWrite.whenComplete((_, failure) ->
                     self.tell(new Task(failure == null ? () -> written(record) : () -> refused(record, failure))));
+        }
+
+        @Override
+        public void joining(List<ShardEvent> events) {
+            idleNudges = 0;
+            commits.writing(events);
+        }
+
+        @Override
+        public void joinedRecord(ShardRecord record) {
+            noteDurable(record);
+        }
+
+        @Override
+        public void lacksRoom(KontorException full) {
+            incarnation.refused(full);
         }
 
         @Override
@@ -346,7 +374,12 @@ final class ShardActor {
         @Override
         public void stop() {
             runs.close();
-            node.localShards().down(shard, lastWrite);
+            node.localShards()
+                    .down(
+                            shard,
+                            CompletableFuture.allOf(
+                                    lastWrite.toCompletableFuture(),
+                                    incarnation.settled().toCompletableFuture()));
             node.status().down(shard);
             commits.stopped();
             fence.unwatch(shard);
@@ -372,6 +405,7 @@ final class ShardActor {
                 incarnation.reserved().remove(reservation);
                 tellEntity(reservation.entity(), new EntityInput.Unreserve(reservation.transaction()));
             }
+            case Effect.Remind(var entity) -> tellEntity(entity, new EntityInput.StillReserved());
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted submitted -> reply(submitted.waiter(), submitted);
             case Effect.Operated operated -> reply(operated.waiter(), operated);

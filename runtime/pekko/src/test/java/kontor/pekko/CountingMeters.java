@@ -62,4 +62,9 @@ final class CountingMeters implements Meters {
         counts.merge("recorded events", (long) events, Long::sum);
         count("recorded");
     }
+
+    @Override
+    public void transacted(String rule, boolean committed) {
+        count("transacted");
+    }
 }

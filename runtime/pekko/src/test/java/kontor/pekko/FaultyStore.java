@@ -30,6 +30,7 @@ final class FaultyStore {
     private volatile Set<String> failing = Set.of();
     private volatile Set<String> stalled = Set.of();
     private volatile boolean hidesMessages;
+    private volatile boolean separatesShards;
     private volatile Duration dawdling = Duration.ZERO;
     private volatile Set<String> slow = Set.of();
 
@@ -53,6 +54,11 @@ final class FaultyStore {
     /** Refuses these writes as an overloaded store does. */
     void fill(Predicate<Write> writes) {
         tooMuch = writes;
+    }
+
+    /** Lets the shards that start from now on write alone, as they do on different nodes. */
+    void separateShards() {
+        separatesShards = true;
     }
 
     /** Fails these reads. */
@@ -101,6 +107,9 @@ final class FaultyStore {
 
     private @Nullable Object called(Method method, Object @Nullable [] arguments) throws Throwable {
         calls.computeIfAbsent(method.getName(), _ -> new AtomicInteger()).incrementAndGet();
+        if (separatesShards && method.getName().equals("joinsWrites")) {
+            return false;
+        }
         if (failing.contains(method.getName())) {
             return CompletableFuture.failedStage(new KontorException("KON-3501", "the disk does not answer"));
         }

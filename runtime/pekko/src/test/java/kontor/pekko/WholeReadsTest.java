@@ -66,6 +66,8 @@ final class WholeReadsTest {
     @Test
     void aTransactionThatARestartFindsHalfAppliedIsNotShownAndDelaysNoOtherNoun() {
         try (var node = FaultyNode.open(folder)) {
+            node.store().separateShards();
+            node.restart();
             node.ran(Pantry.message("poured", "cask", 1));
             node.store()
                     .fill(write -> Write.entitiesOf(write).stream()

@@ -63,6 +63,14 @@ public final class Db {
         return Run.current().find(noun, id);
     }
 
+    /**
+     * Returns the entity with this id together with its version, without reserving it. Refused (KON-2404) if there is none. A condition on that
+     * version makes a later write an optimistic lock.
+     */
+    public <E> Versioned<E> versioned(Noun<E> noun, String id) {
+        return Run.current().versioned(noun, id);
+    }
+
     /** Returns the time at which the entity with this id was created. Refused (KON-2404) if there is no such entity. */
     public Instant createdAt(Noun<?> noun, String id) {
         return Run.current().createdAt(noun, id);
@@ -95,7 +103,7 @@ public final class Db {
      * }</pre>
      *
      * <p>The body only collects conditions and changes, and must not read, send or call anything (KON-2542). If an entity
-     * refuses its part, nothing is changed, and a {@link KontorException} names the entity and the reason. A transaction
+     * refuses its part, nothing is changed, and a {@link TransactionRefusedException} names the entity and the reason. A transaction
      * waits for others that use the same entities; it is never refused because of them.
      */
     public Committed atomically(Consumer<Transaction> body) {
@@ -264,5 +272,63 @@ public final class Db {
 
         /** Returns the version of an entity, which a later transaction can require. */
         long version(Noun<?> noun, String id);
+    }
+
+    /**
+     * An entity as it was read.
+     *
+     * @param entity its state
+     * @param version the number of its events
+     */
+    public record Versioned<E>(E entity, long version) {}
+
+    /** Why an entity has refused a transaction. */
+    public enum Reason {
+        /** It does not meet the condition of a {@code require}. */
+        CONDITION_NOT_MET,
+        /** It would violate a constraint such as {@code @AtLeast}. */
+        CONSTRAINT_VIOLATED,
+        /** It does not exist. */
+        MISSING,
+        /** It was deleted or purged. */
+        DELETED,
+        /** It was to be created, but exists. */
+        ID_TAKEN,
+        /** Another entity has the value of one of its {@code @Unique} fields. */
+        VALUE_TAKEN,
+        /** Any other reason, which the exception's code names. */
+        OTHER
+    }
+
+    /** An entity has refused its part of a transaction, which has therefore changed nothing. */
+    public static final class TransactionRefusedException extends KontorException {
+        private static final long serialVersionUID = 1L;
+
+        private final String noun;
+        private final String id;
+        private final Reason reason;
+
+        /** For the runtime: creates the refusal of an entity. */
+        public TransactionRefusedException(String code, String message, String noun, String id, Reason reason) {
+            super(code, message);
+            this.noun = noun;
+            this.id = id;
+            this.reason = reason;
+        }
+
+        /** Returns the name of the entity's noun. */
+        public String noun() {
+            return noun;
+        }
+
+        /** Returns the entity's id. */
+        public String id() {
+            return id;
+        }
+
+        /** Returns why the entity has refused. */
+        public Reason reason() {
+            return reason;
+        }
     }
 }

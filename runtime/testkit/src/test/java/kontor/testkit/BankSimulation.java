@@ -20,7 +20,6 @@ import kontor.kernel.model.Lineage;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.RuleModel;
 import kontor.kernel.port.Gateway.Operation;
-import kontor.kernel.port.Store;
 import kontor.sdk.Business;
 import kontor.sdk.Rule;
 import kontor.sdk.words.Event;
@@ -59,7 +58,7 @@ final class BankSimulation {
             $.Purse.marked,
             $.Purse.marked);
 
-    final Store store = new MemoryStore(FIRST, Simulation.SHAPE.shards());
+    final MemoryStore store = new MemoryStore(FIRST, Simulation.SHAPE.shards());
     VirtualNode node;
     private final Dice dice;
     private final SplittableRandom random;

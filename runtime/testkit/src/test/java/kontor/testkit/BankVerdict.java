@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Entities;
 import kontor.kernel.entity.EntityEvent;
@@ -79,6 +80,7 @@ final class BankVerdict {
         everyEventOfATransactionIsCommittedAndLeadsToTheOthers();
         thereIsASerialOrder();
         moneyAndTagsAreKept();
+        noMessagePrecedesItsCause();
         return committed.size();
     }
 
@@ -106,6 +108,17 @@ final class BankVerdict {
         assertThat(states.values())
                 .as("marks of rules that saw half a transaction")
                 .noneMatch(state -> state.state().path("what").asText().equals(Bank.TORN));
+    }
+
+    private void noMessagePrecedesItsCause() {
+        var startedBy = runs.stream().collect(Collectors.toMap(RunRecord::id, RunRecord::message));
+        var earlier = new HashSet<String>();
+        for (var message : simulation.store.everyMessage()) {
+            if (message.cause() != null && startedBy.get(message.cause().run()) instanceof String cause) {
+                assertThat(earlier).as("the messages before %s", message.id()).contains(cause);
+            }
+            earlier.add(message.id());
+        }
     }
 
     private static EntityVersion versionOf(CommittedEntity entity) {

@@ -6,6 +6,7 @@ import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.send;
+import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.undo;
 import static kontor.sdk.Do.where;
 import static kontor.testkit.Rehearsal.rehearse;
@@ -108,6 +109,35 @@ class TransactionRehearsalTest {
                     tx.update($.Purse, "a", $.Purse.cents.minus(1L));
                     tx.update($.Guest, stay.guest(), $.Guest.name.to("Ada"));
                 }));
+    }
+
+    static final class Careful implements Business {
+        final Rule asked = on($.Purse.marked, request -> {
+            var read = db.versioned($.Purse, "a");
+            db.update($.Purse, "b", $.Purse.tag.to("red"));
+            db.delete($.Purse, "z");
+            try {
+                db.atomically(tx -> {
+                    tx.require($.Purse, "a", where($.Purse.version.is(read.version())));
+                    tx.require($.Purse, "b");
+                    tx.upsert($.Slot, new Slot("a", 1));
+                    switch (request.purses().getFirst()) {
+                        case "CONDITION_NOT_MET" -> tx.require($.Purse, "b", where($.Purse.version.is(read.version())));
+                        case "CONSTRAINT_VIOLATED" ->
+                            tx.update(
+                                    $.Purse,
+                                    "a",
+                                    $.Purse.cents.minus(read.entity().cents() + 1));
+                        case "ID_TAKEN" -> tx.create($.Purse, purse("b", 1));
+                        case "VALUE_TAKEN" -> tx.update($.Purse, "a", $.Purse.tag.to("red"));
+                        default -> tx.require($.Purse, request.purses().getLast());
+                    }
+                });
+            } catch (Db.TransactionRefusedException refused) {
+                sleep(Duration.ofHours(1));
+                mark(refused.reason() + " " + refused.noun() + " " + refused.id());
+            }
+        });
     }
 
     static final class Mistaken implements Business {
@@ -421,5 +451,21 @@ class TransactionRehearsalTest {
         bank(Mistaken.class)
                 .when($.Purse.marked, request(0, "499"))
                 .then(world -> assertThat(world.list($.Slot)).hasSize(499));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONDITION_NOT_MET, b",
+        "CONSTRAINT_VIOLATED, a",
+        "ID_TAKEN, b",
+        "VALUE_TAKEN, a",
+        "DELETED, z",
+        "MISSING, a's"
+    })
+    void aRefusalHasItsEntityAndReasonAsFieldsAlsoInAReplay(String reason, String id) {
+        bank(Careful.class)
+                .when($.Purse.marked, request(0, reason, id))
+                .after(Duration.ofHours(2))
+                .then(world -> assertThat(marks(world)).containsExactly(reason + " Purse " + id));
     }
 }

@@ -79,7 +79,14 @@ class TransactionSimulationTest {
                 "shard/Coordinator", "out.event(new ShardEvent.FlowMoved(decision.name(), decision));", ""),
         DECIDE_LETS_THE_RUN_CONTINUE("shard/Attempts", "!coordinator.holds(run)", "true"),
         APPLY_IS_NOT_RECOVERED("shard/Participants", "out.event(new ShardEvent.FlowMoved(commit.name(), commit));", ""),
-        APPLY_STARTS_TRIGGERS_AT_ONCE("shard/Participants", "share != null && share.held.add(message)", "false");
+        APPLY_STARTS_TRIGGERS_AT_ONCE("shard/Participants", "share != null && share.held.add(message)", "false"),
+        JOINT_RECEIVER_DOES_NOT_DEPEND("shard/JointLog", "group.number == from.last", "false"),
+        JOINT_WRITE_OVERTAKES_A_RECORD("shard/JointLog", "group.awaited.add(member);", ""),
+        JOINT_LOSS_SPARES_LATER_GROUPS(
+                "shard/JointLog", "group.number >= first.number", "group.number == first.number"),
+        JOINT_LOSS_ENDS_NO_SHARD("shard/JointLog", "member.isLost = true", "member.isLost = false"),
+        JOINT_EFFECTS_DO_NOT_WAIT("shard/JoinedDecisions", "decisions, member.last())", "decisions, 0)"),
+        JOINT_READ_MISSES_ITS_CHANGE("shard/Incarnation", "!own.isDependent()", "true");
 
         final String file;
         final String right;

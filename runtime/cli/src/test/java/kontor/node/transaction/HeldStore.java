@@ -142,6 +142,10 @@ final class HeldStore {
     private JournalStore around(JournalStore opened) {
         store = opened;
         return proxy(JournalStore.class, (_, method, arguments) -> {
+            // A joint write would carry a transaction past these points, at which one across nodes can stop.
+            if (method.getName().equals("joinsWrites")) {
+                return false;
+            }
             if (method.getName().equals("write")) {
                 written.add(arguments[0].toString());
                 for (var hold : holds) {

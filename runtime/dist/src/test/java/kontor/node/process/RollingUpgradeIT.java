@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kontor.node.access.Caller;
 import kontor.node.change.Choir;
+import kontor.node.history.Bank;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
@@ -59,6 +61,8 @@ class RollingUpgradeIT {
     @Test
     void aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther() throws Exception {
         prepare(EarlierRelease.stored(LAST_RELEASE, folder), postgres());
+        businesses = Stream.concat(businesses.stream(), Stream.of(Bank.SOURCES.jar(folder)))
+                .toList();
         var old = launch(earlier.jar());
         old.awaitReady();
         bookAndAssign();
@@ -67,13 +71,19 @@ class RollingUpgradeIT {
         var upgraded = launch(NodeProcess.JAR);
         underLoad(() -> {
             upgraded.awaitReady();
-            workOnBoth("an old coordinator and a new node");
-            assertThat(old.stop()).isIn(0, 143);
-            old.restart();
-            workOnBoth("a new coordinator and an old node");
-            assertThat(old.stop()).isIn(0, 143);
-            retired.add(nodes.removeFirst());
-            work("the new node alone");
+            try (var clients = clients();
+                    var bank = new Bank(clients, new Random(Seeds.one(1)))) {
+                workOnBoth("an old coordinator and a new node");
+                bank.awaitTransfers(20);
+                assertThat(old.stop()).isIn(0, 143);
+                old.restart();
+                workOnBoth("a new coordinator and an old node");
+                bank.awaitTransfers(20);
+                assertThat(old.stop()).isIn(0, 143);
+                retired.add(nodes.removeFirst());
+                work("the new node alone");
+                bank.stopAndCheck();
+            }
         });
     }
 

@@ -19,6 +19,7 @@ import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Claim;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
@@ -78,6 +79,7 @@ public final class Archive {
                 keys.add(new Key.Slotted(record.shard(), Kind.HEAD, "", 0));
                 record.events().forEach(event -> keys.addAll(keys(record.shard(), event)));
             }
+            case JointWrite joint -> joint.segments().forEach(segment -> keys.addAll(keys(segment)));
             default -> throw new IllegalArgumentException("not a write of a shard: " + write.getClass());
         }
         return keys;

@@ -29,6 +29,7 @@ import kontor.kernel.port.Write;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
 import kontor.kernel.shard.EachState;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -67,8 +68,15 @@ public abstract class BackendStore implements Store {
         return switch (write) {
             case Stored stored -> backend().writes().write(stored.shard(), stored.epoch(), write);
             case ShardRecord record -> backend().writes().write(record.shard(), record.epoch(), write);
+            case JointWrite joint
+            when backend().writes() instanceof ShardWrites.Joint writes -> writes.write(joint.records());
             default -> throw new IllegalArgumentException("not a write of this store: " + write.getClass());
         };
+    }
+
+    @Override
+    public boolean joinsWrites() {
+        return backend().writes() instanceof ShardWrites.Joint;
     }
 
     /** Completes when every write submitted so far is durable or refused. */

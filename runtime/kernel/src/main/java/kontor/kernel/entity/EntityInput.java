@@ -22,6 +22,10 @@ public sealed interface EntityInput {
     @ApiStatus.Internal
     record Unreserve(String transaction) implements EntityInput {}
 
+    /** The entity has been reserved for another second. */
+    @ApiStatus.Internal
+    record StillReserved() implements EntityInput {}
+
     /** The owner of a claim gets the value if this transaction commits. */
     @ApiStatus.Internal
     record OwnerReserved(String owner, String transaction) implements EntityInput {}

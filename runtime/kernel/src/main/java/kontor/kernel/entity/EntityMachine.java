@@ -180,6 +180,7 @@ public final class EntityMachine {
                         now);
             case EntityInput.Commit decided when isReservedFor(decided.transaction()) -> commit = decided;
             case EntityInput.Unreserve(var transaction) when isReservedFor(transaction) -> unreserve(now);
+            case EntityInput.StillReserved _ when reservation != null -> sendBackOverdue(reservation, now);
             case Holds question -> questions.add(question);
             case EntityInput.Stop _ -> stopping = true;
             case EntityInput.Released(var caller, var answer) -> released(caller, answer);
@@ -255,20 +256,25 @@ public final class EntityMachine {
     }
 
     private static Object replyTo(Object caller) {
-        return caller instanceof Incarnation.Insider insider ? insider.replyTo() : caller;
+        return switch (caller) {
+            case Incarnation.Insider insider -> replyTo(insider.replyTo());
+            case Incarnation.Neighbour neighbour -> neighbour.replyTo();
+            default -> caller;
+        };
     }
 
     // A refusal waits, too: it may depend on a write that is not durable.
     private void reply(Object caller, Object answer) {
-        if (caller instanceof Incarnation.Insider
+        var neighbour = caller instanceof Incarnation.Insider(var _, Incarnation.Neighbour other) ? other : null;
+        if ((caller instanceof Incarnation.Insider && neighbour == null)
                 || answer instanceof EntityAnswer.Unavailable
                 || answer instanceof EntityAnswer.Stale
                 || answer instanceof EntityAnswer.Contended) {
             host.answer(replyTo(caller), answer);
         } else {
-            host.durable()
-                    .whenComplete((_, failure) -> host.answer(
-                            caller, failure == null ? answer : unavailable(String.valueOf(failure.getMessage()))));
+            var safe = neighbour == null ? host.durable() : neighbour.mayKnow();
+            safe.whenComplete((_, failure) -> host.answer(
+                    replyTo(caller), failure == null ? answer : unavailable(String.valueOf(failure.getMessage()))));
         }
     }
 
@@ -442,11 +448,15 @@ public final class EntityMachine {
         afterReleases(null);
     }
 
+    private void sendBackOverdue(Reservation ahead, Instant now) {
+        steps.removeOverdue(now).forEach(step -> reply(step.caller(), new EntityAnswer.Contended(ahead.transaction())));
+    }
+
     // The claims of a committed change are the entity's own by now.
     private void unreserve(Instant now) {
         freedAt = now;
         var ended = Objects.requireNonNull(reservation);
-        steps.removeOverdue(now).forEach(step -> reply(step.caller(), new EntityAnswer.Contended(ended.transaction())));
+        sendBackOverdue(ended, now);
         var unused = Reservations.gained(noun, state, ended);
         reservation = null;
         commit = null;

@@ -49,6 +49,12 @@ public interface ShardStore {
      */
     CompletionStage<Void> write(Write write);
 
+    /** Whether {@link #write} takes a {@link kontor.kernel.shard.JointWrite}. If it refuses one of its records, it writes none. */
+    @ApiStatus.Internal
+    default boolean joinsWrites() {
+        return false;
+    }
+
     /** Returns the refusal that writes get while the disk is full or after it has failed, or else null. */
     default @Nullable KontorException diskFull() {
         return null;

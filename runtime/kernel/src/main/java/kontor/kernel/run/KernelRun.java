@@ -450,6 +450,13 @@ public final class KernelRun implements Run {
     }
 
     @Override
+    public <E> Db.Versioned<E> versioned(Noun<E> noun, String id) {
+        var read = entities.versioned(noun(noun.name()), id);
+        return new Db.Versioned<>(
+                entity(read.path("state"), noun), read.path("version").asLong());
+    }
+
+    @Override
     public Instant createdAt(Noun<?> noun, String id) {
         return entities.createdAt(noun(noun.name()), id);
     }

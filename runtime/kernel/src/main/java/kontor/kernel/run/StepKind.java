@@ -32,6 +32,7 @@ public enum StepKind {
 
     GET("get", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
     FIND("find", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
+    VERSIONED("versioned", Request.VALUE, Answer.SCORED_ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
     CREATED_AT("createdAt", Request.VALUE, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
     /** Reads the row of an {@code each}. */
     ROW("row", Request.VALUE, Answer.ENTITIES, Repeated.ALWAYS, Shown.AS_TARGET),
@@ -121,7 +122,7 @@ public enum StepKind {
         OWN,
         /** An entity of the target's noun, or a list of them. */
         ENTITIES,
-        /** A list of such entities, each as {@code state} next to its score. */
+        /** A list of such entities, each as {@code state} next to its score or version. */
         SCORED_ENTITIES,
         /** The data of a batch's messages, each with its owners. */
         PAYLOADS,

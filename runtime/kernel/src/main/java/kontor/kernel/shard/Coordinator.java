@@ -136,6 +136,10 @@ final class Coordinator {
         }
     }
 
+    boolean isBusy() {
+        return !open.isEmpty() || !committing.isEmpty();
+    }
+
     /** Whether a run must wait until its transaction has been applied. */
     boolean holds(String run) {
         return waitingRuns.contains(run);

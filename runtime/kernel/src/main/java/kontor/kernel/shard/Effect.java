@@ -52,6 +52,10 @@ public sealed interface Effect {
     @ApiStatus.Internal
     record Apply(TransactionRow.Reservation reservation, EntityVersion next) implements Inside {}
 
+    /** Tell a reserved entity that time has passed, so that it sends back the transactions that have waited too long. */
+    @ApiStatus.Internal
+    record Remind(EntityVersion entity) implements Inside {}
+
     /** End a reservation in the {@link Incarnation}, and then tell its entity. */
     @ApiStatus.Internal
     record Unreserve(TransactionRow.Reservation reservation) implements Inside {}

@@ -7,10 +7,13 @@ import java.util.function.Consumer;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.entity.Leases;
 import kontor.kernel.entity.Stored;
+import kontor.kernel.flow.GateSignal.Member;
 import kontor.kernel.message.Ids;
 import kontor.kernel.model.NounModel;
+import kontor.kernel.personal.Persons;
 import kontor.kernel.port.Store;
 import org.jetbrains.annotations.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One lifetime of a shard in memory, as its entities and runs see it. They append to its log, read each other's writes
@@ -27,9 +30,33 @@ public final class Incarnation {
     private final ReservedEntities reserved;
     private final EntityCalls calls;
     private final Leases leases;
+    private volatile JointLog.@Nullable Member member;
 
-    /** A run that calls an entity of its own shard. */
+    /** A run that calls an entity of this one incarnation. That is its own, unless {@code replyTo} is a {@link Neighbour}. */
     public record Insider(Incarnation incarnation, Object replyTo) {}
+
+    /** A run of another shard of the node that asks an entity of this incarnation to take part in a transaction. */
+    @ApiStatus.Internal
+    public static final class Neighbour {
+        private final Incarnation asked;
+        private final Incarnation own;
+        private final Object replyTo;
+
+        private Neighbour(Incarnation asked, Incarnation own, Object replyTo) {
+            this.asked = asked;
+            this.own = own;
+            this.replyTo = replyTo;
+        }
+
+        public Object replyTo() {
+            return replyTo;
+        }
+
+        /** Completes when the run's shard can store nothing without all that is now in the entity's log. */
+        public CompletionStage<Void> mayKnow() {
+            return asked.tail.sync(false, own.member);
+        }
+    }
 
     /** An entity's write on its way through the persistence plugin. */
     public record Entry(Incarnation incarnation, Stored stored) {}
@@ -100,6 +127,51 @@ public final class Incarnation {
                 : CompletableFuture.completedStage(Optional.of(last.afterIn(noun)));
     }
 
+    // --- other shards of the node
+
+    JointLog.Member join(JointLog log, Consumer<ShardCommand> mailbox, Runnable changed) {
+        var joined = log.new Member(shard, tail, mailbox, changed);
+        member = joined;
+        return joined;
+    }
+
+    /** Whether it shares a {@link JointLog} with other shards. */
+    @ApiStatus.Internal
+    public boolean hasNeighbours() {
+        return member != null;
+    }
+
+    /** Returns the caller for a run of another incarnation. Its answer fails if this one ends first. */
+    @ApiStatus.Internal
+    public Insider callerFrom(Incarnation own, Object replyTo, CompletableFuture<?> answer) {
+        tail.failAtEnd(answer);
+        return new Insider(this, new Neighbour(this, own, replyTo));
+    }
+
+    /** Whether the store may lack a write of another shard's entity that this shard has heard of. A run then awaits {@link #durable()}. */
+    @ApiStatus.Internal
+    public boolean isAheadOfStore(NounModel noun, String id) {
+        var own = member;
+        var owner = own == null || !own.isDependent() || contains(id)
+                ? null
+                : own.log().member(Ids.shard(id, shards));
+        return owner != null && owner.tail.lastWrite(noun, id) != null;
+    }
+
+    /** The same for the rows through which the store finds out whom a {@linkplain Persons person's} name stands for. */
+    @ApiStatus.Internal
+    public boolean isAheadOfStore(String person) {
+        var own = member;
+        return own != null && Persons.isReference(person) && own.isDependent();
+    }
+
+    /** Completes when the {@link JointLog} can no longer write decisions of this incarnation, which has ended. */
+    @ApiStatus.Internal
+    public CompletionStage<Void> settled() {
+        var own = member;
+        return own == null ? CompletableFuture.completedStage(null) : own.log().settled(own);
+    }
+
     // --- outside
 
     /** Completes when everything that is now in the log is durable; fails with KON-1507 when the incarnation ends first. */
@@ -147,6 +219,10 @@ public final class Incarnation {
     /** Ends the incarnation. Everything that is not durable is lost. */
     public void end() {
         tail.end();
+        var own = member;
+        if (own != null) {
+            own.log().leave(own);
+        }
     }
 
     /** Whether the incarnation has ended. Its entities may then be ahead of the store, and must be reloaded. */

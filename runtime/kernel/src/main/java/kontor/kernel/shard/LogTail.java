@@ -1,5 +1,6 @@
 package kontor.kernel.shard;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,11 +27,14 @@ final class LogTail {
 
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
+    private final Set<CompletableFuture<?>> awaitedAnswers = Collections.synchronizedSet(new LinkedHashSet<>());
+
     private volatile boolean over;
 
     private record Key(String noun, String id) {}
 
-    private record Waiter(CompletableFuture<Void> durable, boolean waitsForRoom) {}
+    /** For a {@code neighbour} it is enough that its own later decisions cannot become durable first. */
+    record Waiter(CompletableFuture<Void> durable, boolean waitsForRoom, JointLog.@Nullable Member neighbour) {}
 
     LogTail(int shard, Consumer<ShardCommand> mailbox) {
         this.shard = shard;
@@ -58,7 +62,11 @@ final class LogTail {
     }
 
     CompletionStage<Void> sync(boolean waitsForRoom) {
-        var waiter = new Waiter(new CompletableFuture<>(), waitsForRoom);
+        return sync(waitsForRoom, null);
+    }
+
+    CompletionStage<Void> sync(boolean waitsForRoom, JointLog.@Nullable Member neighbour) {
+        var waiter = new Waiter(new CompletableFuture<>(), waitsForRoom, neighbour);
         synchronized (this) {
             if (over) {
                 return CompletableFuture.failedStage(ended());
@@ -67,6 +75,15 @@ final class LogTail {
         }
         mailbox.accept(new ShardCommand.Sync(waiter));
         return waiter.durable();
+    }
+
+    /** Fails an answer that has not come when the incarnation ends. */
+    void failAtEnd(CompletableFuture<?> answer) {
+        awaitedAnswers.add(answer);
+        var _ = answer.whenComplete((_, _) -> awaitedAnswers.remove(answer));
+        if (over) {
+            answer.completeExceptionally(ended());
+        }
     }
 
     synchronized void written(ShardRecord record) {
@@ -94,6 +111,7 @@ final class LogTail {
     void end() {
         over = true;
         fail(_ -> true, ended());
+        List.copyOf(awaitedAnswers).forEach(answer -> answer.completeExceptionally(ended()));
     }
 
     boolean isOver() {

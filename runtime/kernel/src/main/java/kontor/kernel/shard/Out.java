@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.kernel.Limits;
 import kontor.kernel.entity.Stored;
@@ -89,7 +90,7 @@ public final class Out {
     }
 
     /** Notes the events that are on their way to the store. All decisions before them are durable. */
-    void follow(List<ShardEvent> writing) {
+    void follow(@Nullable List<ShardEvent> writing) {
         underWay = writing;
     }
 
@@ -128,6 +129,12 @@ public final class Out {
             }
         }
         effects.subList(sorted, effects.size()).clear();
+    }
+
+    /** Removes the effects that pass a test, which sees each once and in order. */
+    void removeEffects(Predicate<Effect> test) {
+        effects.removeIf(test);
+        sorted = 0;
     }
 
     public List<ShardEvent> events() {

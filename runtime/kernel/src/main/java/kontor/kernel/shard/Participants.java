@@ -222,6 +222,9 @@ final class Participants {
     /** Asks about reservations whose coordinator may have forgotten them, and repeats what an entity may have lost. */
     void nudge(Instant now, Out out) {
         for (var share : List.copyOf(shares.values())) {
+            if (share.nudges > 0) {
+                remind(share, out);
+            }
             if (share.nudges++ % NUDGES_BETWEEN_INQUIRIES != 1) {
                 continue;
             }
@@ -229,6 +232,14 @@ final class Participants {
                 inquire(share, now, out);
             } else {
                 apply(share, out);
+            }
+        }
+    }
+
+    private void remind(Share share, Out out) {
+        for (var reservation : share.reservations.values()) {
+            if (context.model().noun(reservation.entity().noun()) != null) {
+                out.effect(new Effect.Remind(reservation.entity()));
             }
         }
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import kontor.kernel.model.Model;
 import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store;
@@ -40,10 +41,28 @@ public final class ShardDriver {
     private boolean stopsAfterOperations;
     private long sequence;
 
+    /** The vote that follows a reservation decides whether that is written alone. */
+    private boolean expectsVote;
+
+    /** Null if the shard always writes alone. */
+    private @Nullable JoinedDecisions joined;
+
     /** Carries out the driver's decisions. */
     public interface Host {
         /** Writes a record, and reports {@link #written} or {@link #refused} later. */
         void write(ShardRecord record);
+
+        /** Reports events that are about to enter the {@link JointLog}. */
+        @ApiStatus.Internal
+        default void joining(List<ShardEvent> events) {}
+
+        /** Reports a record that the {@link JointLog} has made durable. */
+        @ApiStatus.Internal
+        default void joinedRecord(ShardRecord record) {}
+
+        /** Reports that the store has no room for the {@link JointLog}, which tries again by itself. */
+        @ApiStatus.Internal
+        default void lacksRoom(KontorException full) {}
 
         /** Carries out effects. */
         void release(Out decisions);
@@ -85,6 +104,17 @@ public final class ShardDriver {
         machine.recover(snapshot, now, decided);
     }
 
+    /**
+     * Lets the shard share writes with the others of its node. It must precede the first {@link #flush}.
+     *
+     * @param mailbox delivers a command to this incarnation, and never to a later one
+     * @param thread runs an action later, where the driver is called
+     */
+    @ApiStatus.Internal
+    public void join(JointLog log, Incarnation incarnation, Consumer<ShardCommand> mailbox, Consumer<Runnable> thread) {
+        joined = new JoinedDecisions(shard, incarnation.join(log, mailbox, () -> thread.accept(this::followJointLog)));
+    }
+
     /** Returns the machine, for its metrics. */
     public ShardMachine machine() {
         return machine;
@@ -109,6 +139,7 @@ public final class ShardDriver {
         }
         machine.handle(command, now, decided);
         decided.urgency().commandEnded();
+        expectsVote = command instanceof ShardCommand.Reserved;
     }
 
     /** Switches to this release. Returns whether the shard had another one. */
@@ -149,8 +180,15 @@ public final class ShardDriver {
         };
     }
 
+    private @Nullable KontorException full() {
+        if (phase instanceof Phase.Writing writing && writing.full() != null) {
+            return writing.full();
+        }
+        return joined == null ? null : joined.full();
+    }
+
     private @Nullable KontorException refusal() {
-        var full = phase instanceof Phase.Writing writing ? writing.full() : null;
+        var full = full();
         if (full != null && full.code().equals(Store.DISK_FULL)) {
             return full;
         }
@@ -171,7 +209,7 @@ public final class ShardDriver {
      * @return whether decisions were held back; the host must then call {@link #flush} within a few milliseconds
      */
     public boolean proceed() {
-        if (!machine.hasActiveRuns()
+        if ((!machine.hasActiveRuns() && !expectsVote)
                 || decided.fullRecords() > 0
                 || decided.events().size() >= FLUSH_EVENTS) {
             decided.urgency().now();
@@ -191,21 +229,91 @@ public final class ShardDriver {
             stop();
             return;
         }
-        while (phase instanceof Phase.Idle && decided.urgency().isDue()) {
-            writeNext();
+        while (decided.urgency().isDue()) {
+            if (joined != null
+                    && !stopping
+                    && !decided.isEmpty()
+                    && !isFull()
+                    && joined.wants(decided, machine.isTransacting())) {
+                joinNext(joined);
+            } else if (phase instanceof Phase.Idle && (joined == null || decided.isEmpty() || joined.isClear())) {
+                writeNext();
+            } else {
+                break;
+            }
         }
-        if (stopping && phase instanceof Phase.Idle) {
+        if (stopping && phase instanceof Phase.Idle && decided.isEmpty() && (joined == null || joined.isEmpty())) {
             abort();
         } else if (!stopping && !isFull() && decided.fullRecords() <= MAX_RECORDS_AHEAD) {
-            releaseInside();
+            releaseInside(decided);
         }
     }
 
-    private void writeNext() {
+    private Out takeRecord() {
         var decisions = decided.takeRecord();
         if (decided.isEmpty()) {
             decided.urgency().reset();
         }
+        return decisions;
+    }
+
+    private void joinNext(JoinedDecisions joint) {
+        var decisions = takeRecord();
+        boolean hasEvents = !decisions.events().isEmpty();
+        if (hasEvents) {
+            machine.addDeferred(decisions);
+            host.joining(decisions.events());
+        }
+        sequence = joint.append(
+                new ShardRecord(shard, sequence + (hasEvents ? 1 : 0), epoch, decisions.events(), decisions.bytes()),
+                decisions,
+                isWriting());
+        decided.follow(null);
+        releaseInside(decisions);
+        joint.tellEarly(decisions);
+        releaseDurable(joint);
+    }
+
+    private void releaseDurable(JoinedDecisions joint) {
+        var durable = joint.takeDurable();
+        if (durable.isEmpty()) {
+            return;
+        }
+        decided.follow(joint.isEmpty() ? List.of() : null);
+        var segments = durable.stream()
+                .map(JoinedDecisions.Joined::segment)
+                .filter(segment -> !segment.events().isEmpty())
+                .toList();
+        new JointWrite(segments).records().forEach(host::joinedRecord);
+        durable.forEach(one -> release(one.decisions()));
+    }
+
+    private void followJointLog() {
+        if (joined == null || phase instanceof Phase.Stopped) {
+            return;
+        }
+        var full = joined.full();
+        if (joined.isLost() || (stopping && full != null)) {
+            abort();
+            return;
+        }
+        releaseDurable(joined);
+        if (full != null) {
+            host.lacksRoom(full);
+            refuseCallers(full);
+        }
+        advance();
+    }
+
+    private void refuseCallers(KontorException refusal) {
+        if (refusal.code().equals(Store.DISK_FULL)) {
+            callers.forEach(caller -> refuse(caller, refusal));
+            callers.clear();
+        }
+    }
+
+    private void writeNext() {
+        var decisions = takeRecord();
         if (decisions.events().isEmpty()) {
             release(decisions);
         } else {
@@ -213,16 +321,19 @@ public final class ShardDriver {
             var record = new ShardRecord(shard, ++sequence, epoch, decisions.events(), decisions.bytes());
             phase = new Phase.Writing(record, decisions, null);
             decided.follow(record.events());
+            if (joined != null) {
+                decisions.effects().forEach(joined::hold);
+            }
             host.write(record);
         }
     }
 
-    private void releaseInside() {
+    private void releaseInside(Out later) {
         var inside = new ArrayList<Effect>(2);
         if (phase instanceof Phase.Writing writing) {
             writing.decisions().moveInside(inside);
         }
-        decided.moveInside(inside);
+        later.moveInside(inside);
         if (!inside.isEmpty()) {
             host.release(Out.of(inside));
         }
@@ -234,6 +345,8 @@ public final class ShardDriver {
                 callers.remove(submitted.waiter());
             } else if (effect instanceof Effect.Operated operated) {
                 callers.remove(operated.waiter());
+            } else if (joined != null && effect instanceof Effect.Post post) {
+                joined.released(post);
             }
         }
         host.release(decisions);
@@ -243,7 +356,10 @@ public final class ShardDriver {
     public void written() {
         if (phase instanceof Phase.Writing writing) {
             phase = new Phase.Idle();
-            decided.follow(List.of());
+            decided.follow(joined == null || joined.isEmpty() ? List.of() : null);
+            if (joined != null) {
+                joined.wroteAlone();
+            }
             release(writing.decisions());
             advance();
         }
@@ -263,10 +379,10 @@ public final class ShardDriver {
         }
         // The record is kept: it may hold the outcomes of calls, which a restart would repeat.
         phase = new Phase.Writing(writing.record(), writing.decisions(), full);
-        if (full.code().equals(Store.DISK_FULL)) {
-            callers.forEach(caller -> refuse(caller, full));
-            callers.clear();
+        if (joined != null) {
+            joined.lacksRoom(full);
         }
+        refuseCallers(full);
         host.retryLater();
     }
 
@@ -284,7 +400,7 @@ public final class ShardDriver {
 
     /** Whether the store had no room for the record under way. */
     public boolean isFull() {
-        return phase instanceof Phase.Writing writing && writing.full() != null;
+        return full() != null;
     }
 
     /**

@@ -506,6 +506,11 @@ public final class ShardMachine {
         return runs.executing() > 0 || reads.anyStarting() || participants.isApplying();
     }
 
+    /** Whether a run of the shard is in a transaction. */
+    boolean isTransacting() {
+        return coordinator.isBusy();
+    }
+
     boolean hasPendingOperations() {
         return operations.anyPending();
     }

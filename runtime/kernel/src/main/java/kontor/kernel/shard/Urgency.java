@@ -8,8 +8,10 @@ final class Urgency {
     private boolean due;
     private boolean answerWaits;
     private boolean runContinues;
+    private boolean hasEarly;
 
     void note(Effect effect) {
+        hasEarly |= JoinedDecisions.mayLeaveEarly(effect);
         switch (effect) {
             case Effect.Inside _ -> runContinues();
             case Effect.Submitted _, Effect.Acknowledge _ -> answerWaits = true;
@@ -37,6 +39,13 @@ final class Urgency {
     void commandEnded() {
         due |= answerWaits && !runContinues;
         runContinues = false;
+    }
+
+    /** Returns whether an effect that need not wait for the disk has been added since the last call. */
+    boolean takeEarly() {
+        boolean had = hasEarly;
+        hasEarly = false;
+        return had;
     }
 
     boolean isDue() {

@@ -45,7 +45,7 @@ record Step(int index, StepKind kind, String target, JsonNode request, String ha
     /** The entities that the step reads, tests or changes by their ids. Each of them may decide its outcome. */
     List<Row> entities() {
         return switch (kind) {
-            case GET, FIND, CREATED_AT, ROW -> List.of(Row.of(target));
+            case GET, FIND, VERSIONED, CREATED_AT, ROW -> List.of(Row.of(target));
             case TRANSACTION ->
                 TransactionPart.in(request).stream()
                         .map(part -> new Row(part.noun(), part.id()))

@@ -149,6 +149,11 @@ public interface Run {
         throw new UnsupportedOperationException(getClass().getName() + " has no conditional writes");
     }
 
+    /** Reads an entity with its version. */
+    default <E> Db.Versioned<E> versioned(Noun<E> noun, String id) {
+        throw new UnsupportedOperationException(getClass().getName() + " reads no versions");
+    }
+
     /** Carries out all changes that the body collects, or none of them. */
     default Db.Committed atomically(Consumer<TransactionWrites> body) {
         throw new UnsupportedOperationException(getClass().getName() + " has no transactions");

@@ -2,14 +2,19 @@ package kontor.store.contract;
 
 import static kontor.kernel.port.Futures.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.stream.Stream;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
+import kontor.sdk.spi.Code;
 import kontor.store.content.FileSweepContract;
 import kontor.store.journal.JournalStore;
 import kontor.store.personal.Guests;
 import kontor.testkit.contract.StoreFixtures;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +56,24 @@ public abstract class SharedStoreContract extends NodeStoreContract {
 
                 assertThat(await(former.prune(StoreFixtures.at(500)))).isZero();
                 assertThat(await(next.prune(StoreFixtures.at(500)))).isOne();
+            }
+        }
+
+        @Test
+        void aJointWriteWithOneFencedShardChangesNothing() {
+            try (var former = empty(List.of(), StoreFixtures.SHARDS);
+                    var next = again(StoreFixtures.SHARDS)) {
+                Assumptions.assumeTrue(former.joinsWrites(), "the store has no transactions across shards");
+                var records = Stream.of(1, 2)
+                        .map(shard -> new ShardRecord(
+                                shard, 1, await(former.own(shard)), List.of(new ShardEvent.Taken(0, 1))))
+                        .toList();
+                await(next.own(2));
+
+                assertThatThrownBy(() -> await(former.write(new JointWrite(records))))
+                        .hasFieldOrPropertyWithValue("code", Code.FENCED.id());
+                assertThat(await(next.sequence(1))).isZero();
+                await(former.write(records.getFirst()));
             }
         }
 

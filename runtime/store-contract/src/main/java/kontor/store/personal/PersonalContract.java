@@ -13,14 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Ids;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
+import kontor.kernel.model.ModelBuilder;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Aggregation;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
@@ -28,11 +31,16 @@ import kontor.kernel.where.Filters;
 import kontor.kernel.where.WaitAddress;
 import kontor.kernel.where.WaitQueries;
 import kontor.kernel.where.Wanted;
+import kontor.sdk.Personal;
+import kontor.sdk.words.Index;
+import kontor.sdk.words.Noun;
+import kontor.sdk.words.Verb;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.Pid;
 import kontor.store.journal.Systems;
 import kontor.testkit.contract.StoreFixtures;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of forgetting, over every store. */
@@ -204,6 +212,62 @@ public abstract class PersonalContract extends Guests {
                     .as("the search finds what is not personal")
                     .isTrue();
             assertThat(anyFileHas(files(), ada)).isFalse();
+        }
+    }
+
+    /** A row that belongs to a guest. */
+    public record Stay(
+            String id, String guest, @Personal(of = "guest") String wish) {}
+
+    /** A row that belongs to a guest through another one. */
+    public record Meal(
+            String id, String stay, @Personal(of = "stay") String diet) {}
+
+    private static final class StayWords implements Index {
+        @Override
+        public List<Noun<?>> nouns() {
+            return List.of(
+                    new Noun<>("Guest", Guest.class), new Noun<>("Stay", Stay.class), new Noun<>("Meal", Meal.class));
+        }
+
+        @Override
+        public List<Verb<?>> verbs() {
+            return List.of();
+        }
+    }
+
+    @Test
+    void aValueBelongsToItsPersonThroughARowOfTheSameJointWrite() throws IOException {
+        var model = ModelBuilder.build(List.of(new StayWords()), List.of(), _ -> "");
+        var diet = "diet-" + UUID.randomUUID();
+        try (var store = node(empty())) {
+            Assumptions.assumeTrue(store.joinsWrites(), "the store has no transactions across shards");
+            store.adopt(model);
+            arrive(store, "a", "Ada", "attic");
+            var segments = Stream.of(new Stay("s", "a", "quiet"), new Meal("m", "s", diet))
+                    .map(row -> {
+                        var state = (ObjectNode) Json.of(row);
+                        var stored = StoreFixtures.stored(
+                                requireNonNull(model.noun(row.getClass())),
+                                state.path("id").asText(),
+                                EntityState.NONE,
+                                new EntityCommand.Create(state),
+                                1);
+                        int shard = stored.shard();
+                        return new ShardRecord(
+                                shard,
+                                await(store.sequence(shard)) + 1,
+                                await(store.own(shard)),
+                                List.of(new ShardEvent.EntityWritten(stored)));
+                    })
+                    .toList();
+            assertThat(segments).map(ShardRecord::shard).doesNotHaveDuplicates();
+            await(store.write(new JointWrite(segments)));
+
+            assertThat(await(store.entity("Meal", "m")).toString()).contains(diet);
+            assertThat(anyFileHas(files(), diet)).isFalse();
+            await(store.forget("Guest", "a"));
+            assertThat(await(store.entity("Meal", "m")).toString()).doesNotContain(diet);
         }
     }
 }

@@ -6,8 +6,10 @@ import java.util.concurrent.CompletionStage;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.port.Write;
 import kontor.kernel.port.WriteSizes;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.store.embedded.log.LogWriter;
+import kontor.store.embedded.log.TableChange;
 import kontor.store.embedded.schema.NounCatalog;
 import kontor.store.embedded.table.EncodedWrite;
 import kontor.store.embedded.table.RecentRuns;
@@ -15,7 +17,7 @@ import kontor.store.embedded.table.SqliteRowAccess;
 import org.jspecify.annotations.Nullable;
 
 /** Hands the writes of all shards to the one writer. The folder's lock is the fence: one process has every shard, in one epoch. */
-record EmbeddedWrites(LogWriter writer, NounCatalog nouns, RecentRuns runs) implements ShardWrites {
+record EmbeddedWrites(LogWriter writer, NounCatalog nouns, RecentRuns runs) implements ShardWrites.Joint {
     private static final long EPOCH = 1;
 
     EmbeddedWrites(LogWriter writer, NounCatalog nouns) {
@@ -34,9 +36,19 @@ record EmbeddedWrites(LogWriter writer, NounCatalog nouns, RecentRuns runs) impl
 
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
-        var encoded = new EncodedWrite(write, runs);
+        return writer.submit(List.of(change(shard, write)), WriteSizes.of(write));
+    }
+
+    @Override
+    public CompletionStage<Void> write(List<ShardRecord> records) {
         return writer.submit(
-                List.of(tables -> SqliteRowAccess.apply(encoded, tables, nouns, shard)), WriteSizes.of(write));
+                records.stream().map(record -> change(record.shard(), record)).toList(),
+                records.stream().mapToLong(WriteSizes::of).sum());
+    }
+
+    private TableChange change(int shard, Write write) {
+        var encoded = new EncodedWrite(write, runs);
+        return tables -> SqliteRowAccess.apply(encoded, tables, nouns, shard);
     }
 
     @Override

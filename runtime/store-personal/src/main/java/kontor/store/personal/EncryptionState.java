@@ -15,6 +15,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.personal.Impersonal;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -150,6 +151,13 @@ final class EncryptionState {
         var newest = model;
         if (current == null || newest == null) {
             return store.write(write);
+        }
+        if (write instanceof JointWrite joint) {
+            return ShardWriteQueue.writeJointly(store, joint, this::writesOf, runs -> {
+                keys.requireLease();
+                return keys.encrypting(() -> WriteSealer.sealAll(
+                        joint, shard -> new WriteSealer(current, newest, store, runs.apply(shard))));
+            });
         }
         int shard = write instanceof Stored stored ? stored.shard() : ((ShardRecord) write).shard();
         // A new entity depends on no row, and need not wait for its shard's record.

@@ -44,7 +44,7 @@ final class EntitySealer {
     private final Queries store;
 
     /** Rows as they are stored, or as this write will store them. */
-    private final Map<List<String>, EntityState> rows = new HashMap<>();
+    private final Map<List<String>, EntityState> rows;
 
     /** By reference, the persons that a transaction gives to an entity which it may not have written yet. */
     private final Map<String, List<String>> expected = new HashMap<>();
@@ -53,9 +53,19 @@ final class EntitySealer {
     private final List<String> followed = new ArrayList<>();
 
     EntitySealer(Seals seals, Model model, Queries store) {
+        this(seals, model, store, new HashMap<>());
+    }
+
+    private EntitySealer(Seals seals, Model model, Queries store, Map<List<String>, EntityState> rows) {
+        this.rows = rows;
         this.seals = seals;
         this.model = model;
         this.store = store;
+    }
+
+    /** Returns the sealer for the next segment of a joint write, which sees the rows as if this one had been stored. */
+    EntitySealer next() {
+        return new EntitySealer(seals, model, store, rows);
     }
 
     private EntityState row(NounModel noun, String id) {

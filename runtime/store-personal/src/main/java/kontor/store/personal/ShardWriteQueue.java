@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 
@@ -26,18 +28,52 @@ final class ShardWriteQueue {
     }
 
     synchronized CompletionStage<Void> write(Write write, Function<Map<String, RunSealer>, Write> seal) {
-        var done = last.thenRunAsync(() -> store(write, seal.apply(runs)), Blocking.THREADS);
+        var done = last.thenRunAsync(
+                () -> {
+                    Futures.await(store.write(seal.apply(runs)));
+                    stored(write);
+                },
+                Blocking.THREADS);
+        var _ = occupyUntil(done);
+        return done;
+    }
+
+    /** Runs a write as the next one of each of its shards. {@code seal} is given the runs of each shard. */
+    static CompletionStage<Void> writeJointly(
+            Store store,
+            JointWrite write,
+            IntFunction<ShardWriteQueue> queues,
+            Function<IntFunction<Map<String, RunSealer>>, Write> seal) {
+        var free = new CompletableFuture<Void>();
+        var done = free.thenRunAsync(
+                () -> {
+                    Futures.await(store.write(seal.apply(shard -> queues.apply(shard).runs)));
+                    write.segments()
+                            .forEach(segment -> queues.apply(segment.shard()).stored(segment));
+                },
+                Blocking.THREADS);
+        var earlier = write.segments().stream()
+                .mapToInt(ShardRecord::shard)
+                .distinct()
+                .mapToObj(shard -> queues.apply(shard).occupyUntil(done));
+        var _ = CompletableFuture.allOf(earlier.toArray(CompletableFuture[]::new))
+                .thenRun(() -> free.complete(null));
+        return done;
+    }
+
+    /** Returns the end of the writes before this one. */
+    private synchronized CompletableFuture<Void> occupyUntil(CompletableFuture<Void> done) {
+        var before = last;
         // After a refused write, the sealers of its runs have seen data that the store does not have.
         last = done.handle((_, failure) -> failure != null).thenAccept(failed -> {
             if (failed) {
                 runs.clear();
             }
         });
-        return done;
+        return before;
     }
 
-    private void store(Write write, Write sealed) {
-        Futures.await(store.write(sealed));
+    private void stored(Write write) {
         if (runs.size() > MAX_RUNS) {
             runs.clear();
         }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import kontor.kernel.Names;
 import kontor.kernel.entity.CommittedEntity;
 import kontor.kernel.entity.Stored;
@@ -35,6 +36,7 @@ import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.EachPage;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -48,7 +50,7 @@ final class WriteSealer {
     private final Model model;
     private final PersonalData data;
     private final Store store;
-    private final EntitySealer entities;
+    private EntitySealer entities;
 
     /** The shard's runs in memory; any other is read from the store. */
     private final Map<String, RunSealer> runs;
@@ -71,6 +73,20 @@ final class WriteSealer {
         this.store = store;
         this.entities = new EntitySealer(seals, model, store);
         this.runs = runs;
+    }
+
+    /** Encrypts the segments in their order, because a value may belong to a person through a row that another shard has just written. */
+    static JointWrite sealAll(JointWrite write, Function<Integer, WriteSealer> ofShard) {
+        var sealers = new HashMap<Integer, WriteSealer>();
+        var sealed = new ArrayList<ShardRecord>();
+        EntitySealer last = null;
+        for (var segment : write.segments()) {
+            var sealer = sealers.computeIfAbsent(segment.shard(), ofShard);
+            last = last == null ? sealer.entities : last.next();
+            sealer.entities = last;
+            sealed.add((ShardRecord) sealer.seal(segment));
+        }
+        return new JointWrite(sealed);
     }
 
     Write seal(Write write) {

@@ -42,12 +42,12 @@ final class Batch {
 
     /** Commits the writes that are not refused. Returns false, having sent nothing, if a refusal may rest on an assumption. */
     boolean commit(Session session, Catalog nouns) throws SQLException {
+        var parts = WriteQueue.partsOf(writes);
         if (!trusting) {
-            epochs.refresh(
-                    session, writes.stream().map(WriteQueue.Waiting::shard).collect(Collectors.toSet()));
+            epochs.refresh(session, parts.stream().map(WriteQueue.Part::shard).collect(Collectors.toSet()));
         }
         var known = new Known(session, nouns);
-        writes.stream()
+        parts.stream()
                 .filter(one -> epochs.owns(one.shard(), one.epoch()))
                 .forEach(one -> known.expect(one.shard(), one.write(), trusting));
         for (var one : writes) {
@@ -67,10 +67,24 @@ final class Batch {
     }
 
     private boolean plan(WriteQueue.Waiting one, Known known) throws SQLException {
+        for (var part : one.parts()) {
+            var refusal = plan(part, known);
+            if (refusal != null) {
+                if (!trusting && one.parts().size() > 1) {
+                    // Its earlier parts are among the changes, so the writer must plan the others without it.
+                    throw refusal;
+                }
+                refused.put(one, refusal);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private @Nullable KontorException plan(WriteQueue.Part one, Known known) throws SQLException {
         var stored = epochs.head(one.shard(), one.epoch());
         if (stored == null) {
-            refused.put(one, Epochs.fenced(one.shard(), one.epoch()));
-            return false;
+            return Epochs.fenced(one.shard(), one.epoch());
         }
         var rows = new ShardAccess(one.shard(), shards, heads.getOrDefault(one.shard(), stored), known, changes);
         try {
@@ -80,11 +94,10 @@ final class Batch {
             if (!Code.WRITE_CONFLICT.is(e.code())) {
                 throw e;
             }
-            refused.put(one, e);
-            return false;
+            return e;
         }
         heads.put(one.shard(), rows.head());
-        return true;
+        return null;
     }
 
     /** Returns the fence of the transaction, if it may have reached the server. */

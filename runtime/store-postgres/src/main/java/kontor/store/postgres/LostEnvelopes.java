@@ -17,10 +17,15 @@ final class LostEnvelopes {
     /** Whether one of these writes takes an envelope that a shard of another node has neither in its outbox nor delivered. */
     static boolean areAmong(Session session, List<WriteQueue.Waiting> writes, IntPredicate isOwn) throws SQLException {
         var taken = new Unnest("shard int, peer int, sequence bigint");
-        for (var one : writes) {
-            for (var event : one.write() instanceof ShardRecord record ? record.events() : List.<ShardEvent>of()) {
-                if (event instanceof ShardEvent.Taken(var from, var sequence) && !isOwn.test(from)) {
-                    taken.add(from, one.shard(), sequence);
+        for (var write : writes) {
+            for (var one : write.parts()) {
+                for (var event : one.write() instanceof ShardRecord record ? record.events() : List.<ShardEvent>of()) {
+                    // A joint write may post the envelope itself. If it has lost that shard, it is fenced.
+                    if (event instanceof ShardEvent.Taken(var from, var sequence)
+                            && !isOwn.test(from)
+                            && !write.has(from)) {
+                        taken.add(from, one.shard(), sequence);
+                    }
                 }
             }
         }

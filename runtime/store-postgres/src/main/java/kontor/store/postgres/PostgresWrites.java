@@ -10,11 +10,12 @@ import kontor.kernel.backend.Parallel;
 import kontor.kernel.backend.ShardWrites;
 import kontor.kernel.port.Write;
 import kontor.kernel.rows.WriteConflicts;
+import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
 /** A node's writes of shards: a queue, and the {@link Writer}s that empty it. They open further connections only while they work side by side. */
-final class PostgresWrites implements ShardWrites, AutoCloseable {
+final class PostgresWrites implements ShardWrites.Joint, AutoCloseable {
     private final Database database;
     private final Reads reads;
     private final Catalog nouns;
@@ -78,10 +79,24 @@ final class PostgresWrites implements ShardWrites, AutoCloseable {
 
     @Override
     public CompletionStage<Void> write(int shard, long epoch, Write write) {
+        return enqueue(List.of(new WriteQueue.Part(shard, epoch, write)));
+    }
+
+    @Override
+    public CompletionStage<Void> write(List<ShardRecord> records) {
+        return enqueue(records.stream()
+                .map(record -> new WriteQueue.Part(record.shard(), record.epoch(), record))
+                .toList());
+    }
+
+    private CompletionStage<Void> enqueue(List<WriteQueue.Part> parts) {
         return Parallel.catching(() -> {
             // An unknown noun is refused here, before it can break up a batch.
-            Write.entitiesOf(write).forEach(stored -> nouns.get(stored.noun()));
-            return queue.write(checked(shard), epoch, write);
+            for (var part : parts) {
+                Write.entitiesOf(part.write()).forEach(stored -> nouns.get(stored.noun()));
+                checked(part.shard());
+            }
+            return queue.write(parts);
         });
     }
 

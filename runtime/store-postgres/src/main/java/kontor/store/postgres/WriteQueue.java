@@ -31,32 +31,40 @@ final class WriteQueue {
     /** With this much work, such as 40 small events with their runs, the fixed cost of a transaction is a small part. */
     static final long BYTES_FOR_FURTHER_ROUND = 96 << 10;
 
-    /** A write. It counts against the queue's size until it has ended. */
+    /** The write of one shard. */
+    record Part(int shard, long epoch, Write write) {}
+
+    /** Returns the parts of writes, in order. */
+    static List<Part> partsOf(List<Waiting> writes) {
+        var parts = new ArrayList<Part>(writes.size());
+        writes.forEach(write -> parts.addAll(write.parts));
+        return parts;
+    }
+
+    /** An atomic write. It counts against the queue's size until it has ended. */
     final class Waiting {
-        private final int shard;
-        private final long epoch;
-        private final Write write;
+        private final List<Part> parts;
+        private final BitSet shards = new BitSet();
         private final long size;
         private final long arrived = System.nanoTime();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
 
-        private Waiting(int shard, long epoch, Write write) {
-            this.shard = shard;
-            this.epoch = epoch;
-            this.write = write;
-            this.size = WriteSizes.of(write);
+        private Waiting(List<Part> parts) {
+            this.parts = parts;
+            long sum = 0;
+            for (var part : parts) {
+                shards.set(part.shard());
+                sum += WriteSizes.of(part.write());
+            }
+            this.size = sum;
         }
 
-        int shard() {
-            return shard;
+        boolean has(int shard) {
+            return shards.get(shard);
         }
 
-        long epoch() {
-            return epoch;
-        }
-
-        Write write() {
-            return write;
+        List<Part> parts() {
+            return parts;
         }
 
         /** Returns the value of {@link System#nanoTime} at which it was queued. */
@@ -66,7 +74,7 @@ final class WriteQueue {
 
         // The items of an archive bring their positions, and depend on the items of other shards before them.
         private boolean needsTotalOrder() {
-            return write instanceof RowWrite;
+            return parts.getFirst().write() instanceof RowWrite;
         }
 
         void end(@Nullable Throwable failure) {
@@ -111,8 +119,8 @@ final class WriteQueue {
     }
 
     /** Refused with KON-3503 if too many bytes are waiting. */
-    CompletionStage<Void> write(int shard, long epoch, Write write) {
-        var waiting = new Waiting(shard, epoch, write);
+    CompletionStage<Void> write(List<Part> parts) {
+        var waiting = new Waiting(parts);
         synchronized (this) {
             refuseIfClosed();
             long before = bytes.get();
@@ -216,9 +224,12 @@ final class WriteQueue {
         var round = new Round();
         long taken = 0;
         for (var write : writes) {
-            if (!busy.get(write.shard) && round.writes.size() < MOST_WRITES && taken < MOST_BYTES) {
+            if (!busy.intersects(write.shards) && round.writes.size() < MOST_WRITES && taken < MOST_BYTES) {
                 round.writes.add(write);
                 taken += write.size;
+            } else if (write.parts.size() > 1) {
+                // Otherwise later writes could keep one of its shards busy for ever.
+                busy.or(write.shards);
             }
         }
         if (!inProgress.isEmpty() && taken < BYTES_FOR_FURTHER_ROUND) {
@@ -227,7 +238,7 @@ final class WriteQueue {
         writes.removeAll(new HashSet<>(round.writes));
         for (var write : round.writes) {
             count(write, -1);
-            round.shards.set(write.shard);
+            round.shards.or(write.shards);
             round.isAlone |= write.needsTotalOrder();
         }
         claims.removeIf(claim -> !busy.get(claim.shard()) && round.claims.add(claim));

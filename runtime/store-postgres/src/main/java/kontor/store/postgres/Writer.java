@@ -101,8 +101,8 @@ final class Writer {
     private void claim(WriteQueue.Round round) {
         var shards = new HashSet<Integer>();
         round.claims.forEach(claim -> shards.add(claim.shard()));
-        round.writes.stream()
-                .map(WriteQueue.Waiting::shard)
+        WriteQueue.partsOf(round.writes).stream()
+                .map(WriteQueue.Part::shard)
                 .filter(shard -> !epochs.wasEverOwned(shard))
                 .forEach(shards::add);
         if (!shards.isEmpty()) {

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kontor.kernel.port.Write;
 import kontor.kernel.rows.RowAccess;
 import kontor.kernel.rows.RowWrite;
 import kontor.kernel.shard.ShardRecord;
@@ -33,8 +35,12 @@ final class WriteQueueTest {
         }
     }
 
+    private void write(int shard, long epoch, Write write) {
+        var _ = queue.write(List.of(new WriteQueue.Part(shard, epoch, write)));
+    }
+
     private void add(int shard, long bytes) {
-        var _ = queue.write(shard, 1, new ShardRecord(shard, 1, 1, List.of(), bytes));
+        write(shard, 1, new ShardRecord(shard, 1, 1, List.of(), bytes));
     }
 
     /** Returns the next round of any of four writers, or null if all would have to wait. */
@@ -47,7 +53,9 @@ final class WriteQueueTest {
     }
 
     private static List<Integer> shards(WriteQueue.Round round) {
-        return round.writes.stream().map(WriteQueue.Waiting::shard).toList();
+        return WriteQueue.partsOf(round.writes).stream()
+                .map(WriteQueue.Part::shard)
+                .toList();
     }
 
     @Test
@@ -86,7 +94,7 @@ final class WriteQueueTest {
     void theItemsOfAnArchiveAreWrittenBesideNothingElse() {
         add(0, 1);
         var first = poll();
-        var _ = queue.write(1, 1, new Item(1));
+        write(1, 1, new Item(1));
         add(2, ENOUGH);
         assertThat(poll()).isNull();
 
@@ -105,11 +113,11 @@ final class WriteQueueTest {
         long number = 0;
         for (int step = 0; step < 5_000; step++) {
             int shard = random.nextInt(lastTaken.length);
-            var _ = queue.write(shard, ++number, new ShardRecord(shard, 1, 1, List.of(), random.nextLong(ENOUGH / 2)));
+            write(shard, ++number, new ShardRecord(shard, 1, 1, List.of(), random.nextLong(ENOUGH / 2)));
             var round = random.nextBoolean() ? poll() : null;
             if (round != null) {
                 open.forEach(other -> assertThat(shards(other)).doesNotContainAnyElementsOf(shards(round)));
-                for (var write : round.writes) {
+                for (var write : WriteQueue.partsOf(round.writes)) {
                     assertThat(write.epoch()).isGreaterThan(lastTaken[write.shard()]);
                     lastTaken[write.shard()] = write.epoch();
                 }
@@ -120,5 +128,19 @@ final class WriteQueueTest {
             }
         }
         assertThat(lastTaken).doesNotContain(0);
+    }
+
+    @Test
+    void aJointWriteThatWaitsForOneShardIsNotOvertakenOnAnother() {
+        add(0, 1);
+        var first = poll();
+        var _ = queue.write(Stream.of(0, 1)
+                .map(shard -> new WriteQueue.Part(shard, 1, new ShardRecord(shard, 1, 1, List.of())))
+                .toList());
+        add(1, ENOUGH);
+        assertThat(poll()).isNull();
+
+        queue.finish(first);
+        assertThat(shards(poll())).containsExactly(0, 1, 1);
     }
 }

@@ -18,6 +18,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.personal.PersonalData;
 import kontor.kernel.port.Write;
 import kontor.kernel.run.StepRecord;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.store.content.Holder.Kind;
@@ -66,6 +67,8 @@ final class References {
         var references = new References(model);
         switch (write) {
             case ShardRecord record -> record.events().forEach(references::event);
+            case JointWrite joint ->
+                joint.segments().forEach(segment -> segment.events().forEach(references::event));
             default -> Write.entitiesOf(write).forEach(references::entity);
         }
         return references.files;

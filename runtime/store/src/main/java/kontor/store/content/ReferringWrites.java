@@ -33,6 +33,9 @@ import kontor.store.spi.ForwardingReads;
  * references passes at once, unless an earlier one of its shard is still waiting.
  */
 public final class ReferringWrites extends ForwardingReads {
+    /** A joint write has no records of its shards beside it, so it needs no place among them. */
+    private static final int SEVERAL_SHARDS = -1;
+
     private final PlacedFiles files;
     private final Supplier<Model> model;
     private final Supplier<List<PendingErasure>> afterForgetting;
@@ -72,7 +75,11 @@ public final class ReferringWrites extends ForwardingReads {
             return inner.write(write);
         }
         var references = References.in(write, model.get());
-        int shard = write instanceof Stored stored ? stored.shard() : ((ShardRecord) write).shard();
+        int shard = switch (write) {
+            case Stored stored -> stored.shard();
+            case ShardRecord record -> record.shard();
+            default -> SEVERAL_SHARDS;
+        };
         if (references.isEmpty() && !waiting.containsKey(shard)) {
             return inner.write(write);
         }

@@ -16,8 +16,6 @@ import kontor.kernel.message.Wire;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.SearchMark;
 import kontor.kernel.port.Write;
-import kontor.kernel.shard.ShardEvent;
-import kontor.kernel.shard.ShardRecord;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
@@ -84,13 +82,8 @@ public abstract class NodeStore extends BackendStore implements JournalStore {
     @Override
     public CompletionStage<Void> write(Write write) {
         var written = super.write(write);
-        if (write instanceof Stored stored) {
-            return notingCheckpoint(stored, written);
-        }
-        for (var event : ((ShardRecord) write).events()) {
-            if (event instanceof ShardEvent.EntityWritten(var stored)) {
-                written = notingCheckpoint(stored, written);
-            }
+        for (var stored : Write.entitiesOf(write)) {
+            written = notingCheckpoint(stored, written);
         }
         return written;
     }

@@ -87,6 +87,11 @@ public abstract class StoreLayer implements JournalStore {
     }
 
     @Override
+    public boolean joinsWrites() {
+        return inner.joinsWrites();
+    }
+
+    @Override
     public CompletionStage<Boolean> stillOwns(int shard, long epoch) {
         return inner.stillOwns(shard, epoch);
     }

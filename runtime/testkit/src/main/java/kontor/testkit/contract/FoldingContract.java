@@ -12,9 +12,11 @@ import java.util.List;
 import kontor.kernel.entity.Stored;
 import kontor.kernel.port.Store.EntityRow;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.JointWrite;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** A record has the writes of the shard and of the entities: all of them or none. */
@@ -61,5 +63,34 @@ public interface FoldingContract extends StoreUnderTest {
         assertThat(got(store().message("m-1"))).isEmpty();
         assertThat(got(store().entity("Thing", "x"))).isEmpty();
         record(first.shard(), 1, accepted, written);
+    }
+
+    @Test
+    default void aJointWriteHasAllItsRecordsInOrderOrNone() {
+        Assumptions.assumeTrue(store().joinsWrites(), "the store has no transactions across shards");
+        var first = created("x", "{'id':'x'}", 1);
+        var second = updated("x", first.after(), "{'views':2}", 2);
+        int own = first.shard();
+        int other = (own + 1) % StoreFixtures.SHARDS;
+        var message = message("m-1", "y", 1);
+        var run = run("r-1", other, message, RunState.RUNNING, null);
+        var creation = new ShardRecord(own, 1, 1, List.of(new ShardEvent.EntityWritten(first)));
+        var start = new ShardRecord(other, 1, 1, List.of(new ShardEvent.Accepted(message, List.of(run))));
+
+        refused(
+                store().write(new JointWrite(List.of(creation, start, new ShardRecord(own, 2, 1, creation.events())))),
+                "KON-3009");
+        assertThat(got(store().message("m-1"))).isEmpty();
+        assertThat(got(store().entity("Thing", "x"))).isEmpty();
+
+        var ended = run.ended(RunState.COMPLETED, at(4), null, null);
+        write(new JointWrite(List.of(
+                creation,
+                start,
+                new ShardRecord(own, 2, 1, List.of(new ShardEvent.EntityWritten(second))),
+                new ShardRecord(other, 2, 1, List.of(new ShardEvent.Moved(ended))))));
+        assertThat(got(store().entity("Thing", "x"))).contains(second.after());
+        assertThat(got(store().run("r-1")).orElseThrow().run()).isEqualTo(ended);
+        assertThat(got(store().shard(other, at(9))).sequence()).isEqualTo(2);
     }
 }

@@ -21,6 +21,7 @@ public final class Dice implements Chance {
     private final int window;
     private final boolean clocksJump;
     private final long runMemory;
+    private final boolean joinsWrites;
     private boolean faulty = true;
     private boolean omitsSenders;
 
@@ -36,6 +37,7 @@ public final class Dice implements Chance {
         this.clocksJump = random.nextBoolean();
         // Not drawn, so that the other seeds keep their course.
         this.runMemory = seed % 3 == 1 ? Math.floorMod(seed / 3, 4) * 60_000L : Long.MAX_VALUE;
+        this.joinsWrites = seed % 2 != 0;
     }
 
     public SplittableRandom random() {
@@ -163,5 +165,10 @@ public final class Dice implements Chance {
     @Override
     public boolean lingers() {
         return random.nextInt(10) > 0;
+    }
+
+    @Override
+    public boolean joinsWrites() {
+        return joinsWrites;
     }
 }

@@ -72,6 +72,11 @@ public interface Chance {
         return false;
     }
 
+    /** Whether the shards of a node share writes during transactions. Otherwise a crash can come between any two of their records. */
+    default boolean joinsWrites() {
+        return false;
+    }
+
     /** Whether requests reach entities without their sender, as those of an older node do. */
     default boolean omitsSenders() {
         return false;

@@ -3,7 +3,9 @@ package kontor.testkit.virtual;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,7 @@ import kontor.kernel.model.Model;
 import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
+import kontor.kernel.shard.JointLog;
 import kontor.kernel.shard.ResumeRates;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
@@ -44,6 +47,7 @@ final class VirtualContext {
     long nonces;
 
     private final List<Runnable> tasks = new ArrayList<>();
+    private final Map<Boolean, JointLog> jointLogs = new HashMap<>();
     private Instant now;
     private Instant moment;
 
@@ -113,7 +117,14 @@ final class VirtualContext {
         return true;
     }
 
+    /** Returns the log of a shard's node. A cluster has two nodes, one of them with every third shard. */
+    JointLog jointLog(int shard) {
+        return jointLogs.computeIfAbsent(
+                isInCluster && shard % 3 == 0, _ -> new JointLog(new VirtualJointWriter(this)));
+    }
+
     void forgetTasks() {
+        jointLogs.clear();
         tasks.clear();
         timers.clear();
     }

@@ -32,6 +32,17 @@ record VirtualEntityCall(VirtualContext context, VirtualShard shard, EntityReque
         return new EntityRouting(this, request).elsewhere();
     }
 
+    /** Asks an entity of another shard than the run's own to take part in a transaction. */
+    CompletionStage<EntityAnswer> prepare(Incarnation own) {
+        if (!shard.incarnation().hasNeighbours()) {
+            return ask(request);
+        }
+        var answered = new CompletableFuture<EntityAnswer>();
+        shard.tellFromInside(
+                new EntityInput.Step(request, shard.incarnation().callerFrom(own, caller(answered), answered)));
+        return answered.exceptionally(failure -> new EntityAnswer.Unavailable(failure.toString()));
+    }
+
     @Override
     public EntityRouting.@Nullable Owner owner() {
         return shard.isUp() && !context.chance.isRemote() ? asOwner() : null;

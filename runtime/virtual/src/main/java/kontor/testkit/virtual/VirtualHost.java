@@ -85,6 +85,9 @@ final class VirtualHost implements RunHost {
 
     @Override
     public CompletionStage<Optional<EntityState>> read(NounModel noun, String id) {
+        if (incarnation.isAheadOfStore(noun, id)) {
+            var _ = store();
+        }
         return incarnation.entity(noun, id);
     }
 

@@ -153,17 +153,19 @@ public final class VirtualNode {
 
     private void crash(String where) {
         context.witness.crashed(where, context.now());
-        context.forgetTasks();
+
         context.stamps = new LogicalClock();
         context.join(context.stamps.resume(context.store));
         shards.forEach(VirtualShard::die);
+        context.forgetTasks();
         context.task(this::start);
     }
 
     private void crashShard(VirtualShard shard, String where) {
         context.witness.crashed("shard " + shard.number + " " + where, context.now());
+
         shard.dieAlone();
-        recover(shard);
+        shard.after(shard.settled(), () -> recover(shard));
     }
 
     private VirtualShard shardOf(Submission submission) {

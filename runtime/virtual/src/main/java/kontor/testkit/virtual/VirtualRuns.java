@@ -277,7 +277,7 @@ final class VirtualRuns {
         var answers = new ArrayList<CompletableFuture<EntityAnswer>>();
         for (var request : requests) {
             var call = hostOf(begin(request).request());
-            answers.add((shard.incarnation().contains(request.id()) ? call.inside() : call.ask(call.request()))
+            answers.add((shard.incarnation().contains(request.id()) ? call.inside() : call.prepare(shard.incarnation()))
                     .toCompletableFuture());
         }
         pass(

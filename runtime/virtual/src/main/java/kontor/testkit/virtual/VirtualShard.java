@@ -53,6 +53,7 @@ final class VirtualShard implements ShardDriver.Host {
     private final Settings settings;
     private final Deque<ShardCommand> inbound = new ArrayDeque<>();
     private final Set<ShardCommand> recovered = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ShardCommand> early = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<String, EntityHost> entities = new HashMap<>();
     private final Map<ShardCommand, Instant> alarms = new HashMap<>();
     private final WallClock clock;
@@ -67,6 +68,7 @@ final class VirtualShard implements ShardDriver.Host {
     private boolean lingering;
     private Instant horizon = Instant.MIN;
     private int life;
+    private CompletableFuture<Void> settled = CompletableFuture.allOf();
 
     private boolean stepping;
     private boolean nudging;
@@ -96,6 +98,11 @@ final class VirtualShard implements ShardDriver.Host {
 
     Incarnation incarnation() {
         return incarnation;
+    }
+
+    /** Completes when no write of an earlier incarnation can change the shard any more. */
+    CompletionStage<Void> settled() {
+        return settled;
     }
 
     boolean isUp() {
@@ -200,6 +207,7 @@ final class VirtualShard implements ShardDriver.Host {
     /** The incarnation ends. Its entities are left to find that out, as their actors are. */
     void die() {
         life++;
+        settled = CompletableFuture.allOf();
         driver = null;
         clock.forgetAlarms();
         inbound.removeIf(this::isLostWithMemory);
@@ -216,7 +224,9 @@ final class VirtualShard implements ShardDriver.Host {
     /** The incarnation ends on a node that lives on, with the mailboxes of its entities. */
     void dieAlone() {
         var step = lastStep;
+        var pending = CompletableFuture.allOf(settled, incarnation.settled().toCompletableFuture());
         die();
+        settled = pending;
         if (step != null && context.chance.leavesStepBehind()) {
             deliver(step.request().noun(), step.request().id(), step);
         }
@@ -226,7 +236,7 @@ final class VirtualShard implements ShardDriver.Host {
     // may still
     // be in transit.
     private boolean isLostWithMemory(ShardCommand command) {
-        if (recovered.contains(command)) {
+        if (early.remove(command) || recovered.contains(command)) {
             return true;
         }
         return switch (command) {
@@ -278,6 +288,9 @@ final class VirtualShard implements ShardDriver.Host {
             machine.pause();
         }
         driver = new ShardDriver(machine, snapshot, epoch, moment(), this);
+        if (context.chance.joinsWrites()) {
+            driver.join(context.jointLog(number), incarnation, alive(this::tellEarly), alive(this::task));
+        }
         driver.flush();
         step();
         whenUp.forEach(this::task);
@@ -326,6 +339,11 @@ final class VirtualShard implements ShardDriver.Host {
         step();
     }
 
+    private void tellEarly(ShardCommand command) {
+        early.add(command);
+        tell(command);
+    }
+
     /** Handles a command at once, as if the clock showed another time. */
     void handleAt(ShardCommand command, Instant time) {
         driver().handle(command, time);
@@ -347,6 +365,7 @@ final class VirtualShard implements ShardDriver.Host {
         driver().setPaused(node.isPaused(), now);
         for (int i = 0; i < size; i++) {
             var command = inbound.remove();
+            early.remove(command);
             if (command instanceof ShardCommand.Acknowledged) {
                 nudgeLater();
             }
@@ -382,11 +401,21 @@ final class VirtualShard implements ShardDriver.Host {
                 return;
             }
             context.delayed(alive(() -> {
-                incarnation.written(record);
-                record.entities().forEach(this::announce);
+                joinedRecord(record);
                 driver().written();
             }));
         }));
+    }
+
+    @Override
+    public void joinedRecord(ShardRecord record) {
+        incarnation.written(record);
+        record.entities().forEach(this::announce);
+    }
+
+    @Override
+    public void lacksRoom(KontorException full) {
+        incarnation.refused(full);
     }
 
     @Override
@@ -438,6 +467,7 @@ final class VirtualShard implements ShardDriver.Host {
                 incarnation.reserved().remove(reservation);
                 decided(reservation.entity(), new EntityInput.Unreserve(reservation.transaction()));
             }
+            case Effect.Remind(var entity) -> decided(entity, new EntityInput.StillReserved());
             case Effect.Synced synced -> incarnation.synced(synced);
             case Effect.Submitted(var waiter, var results) -> ((Submission) waiter).answer(results.getFirst());
             case Effect.Operated(Submission refused, var _, var _) ->

@@ -130,6 +130,7 @@ public final class EarlierWork {
                     UNKNOWN -> Role.EFFECT;
             case GET,
                     FIND,
+                    VERSIONED,
                     CREATED_AT,
                     LIST,
                     SEARCH,

@@ -250,6 +250,19 @@ public final class EntitySteps {
         return readExisting(StepKind.GET, noun, id, state -> Json.of(state.state()));
     }
 
+    /** Returns an object with the entity's {@code state} and {@code version}. */
+    public JsonNode versioned(NounModel noun, String id) {
+        return readExisting(
+                        StepKind.VERSIONED,
+                        noun,
+                        id,
+                        state -> Json.list()
+                                .add(Json.object()
+                                        .put("version", state.version())
+                                        .<ObjectNode>set("state", Json.of(state.state()))))
+                .path(0);
+    }
+
     public Instant createdAt(NounModel noun, String id) {
         return Instant.parse(readExisting(StepKind.CREATED_AT, noun, id, state -> Json.of(state.createdAt()))
                 .asText());

@@ -29,7 +29,6 @@ import kontor.kernel.run.TransactionMove;
 import kontor.kernel.run.replay.Steps;
 import kontor.kernel.run.replay.Values;
 import kontor.sdk.Db;
-import kontor.sdk.spi.Code;
 import kontor.sdk.spi.TransactionWrites;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +80,9 @@ public final class TransactionSteps {
         if (prepared != null) {
             steps.journal().transact(new TransactionMove.Commit(prepared));
         }
+        if (outcome instanceof Outcome.Refused refusal) {
+            throw TransactionRefusals.thrown(refusal, plan.entities());
+        }
         return new CommittedEntities(steps, CommittedEntity.in(Values.done(outcome)));
     }
 
@@ -117,11 +119,12 @@ public final class TransactionSteps {
         for (var one : participants) {
             files.add(new WrittenFiles(host, steps, one.noun(), one.id(), owners));
             var ofFiles = files.getLast().refusalOf(one.command());
-            var refusal = ofFiles == null
-                    ? steps.personal().refusalOf(one.noun(), one.id(), one.command())
-                    : refused(one, ofFiles);
-            if (refusal != null) {
-                return refusal;
+            if (ofFiles != null) {
+                return refused(one, ofFiles);
+            }
+            var ofPerson = steps.personal().refusalOf(one.noun(), one.id(), one.command());
+            if (ofPerson != null) {
+                return TransactionRefusals.by(one.noun(), one.id(), ofPerson.code(), ofPerson.detail());
             }
         }
         return null;
@@ -249,17 +252,7 @@ public final class TransactionSteps {
         return new Outcome.Done(answer);
     }
 
-    // A single write to a missing entity is retried, because it may still be created. The refusal of a transaction is
-    // final.
     private static Outcome.Refused refused(Participant by, EntityAnswer.Refused refusal) {
-        var detail = "the transaction changed nothing: ";
-        if (Code.NO_ENTITY.is(refusal.code())) {
-            return new Outcome.Refused(
-                    Code.NO_ENTITY_IN_TRANSACTION,
-                    detail + "there is no " + by.noun().name() + " '" + by.id() + "'; check the id, or use tx.upsert");
-        }
-        var names = refusal.detail().contains("'" + by.id() + "'");
-        return new Outcome.Refused(
-                refusal.code(), detail + (names ? "" : by.noun().name() + " '" + by.id() + "': ") + refusal.detail());
+        return TransactionRefusals.by(by.noun(), by.id(), refusal.code(), refusal.detail());
     }
 }

@@ -1,0 +1,141 @@
+package kontor.kernel.shard;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kontor.kernel.Limits;
+import kontor.kernel.message.Envelope;
+import kontor.sdk.KontorException;
+import org.jspecify.annotations.Nullable;
+
+/** The decisions that one shard has in the {@link JointLog}, with the effects that wait for them. Only its {@link ShardDriver} uses it. */
+final class JoinedDecisions {
+    private final int shard;
+    private final JointLog log;
+    private final JointLog.Member member;
+    private final Deque<Joined> waiting = new ArrayDeque<>();
+
+    /** By destination, the last envelope that waits for the disk. Its receiver would drop one that overtook it. */
+    private final Map<Integer, Effect.Post> heldPosts = new HashMap<>();
+
+    private long bytes;
+
+    /** Decisions and their part of a record, which are durable with a group. */
+    record Joined(ShardRecord segment, Out decisions, long group) {}
+
+    JoinedDecisions(int shard, JointLog.Member member) {
+        this.shard = shard;
+        this.member = member;
+        this.log = member.log();
+    }
+
+    /** Whether an effect belongs to a transaction. The receivers of other envelopes may look for their senders' rows in the store. */
+    static boolean mayLeaveEarly(Effect effect) {
+        return switch (effect) {
+            case Effect.Post post ->
+                post.envelopes().stream().allMatch(one -> one.envelope() instanceof Envelope.Transaction);
+            case Effect.Synced(LogTail.Waiter waiter) -> waiter.neighbour() != null;
+            default -> false;
+        };
+    }
+
+    private JointLog.@Nullable Member earlyReceiver(Effect effect) {
+        if (!mayLeaveEarly(effect)) {
+            return null;
+        }
+        return switch (effect) {
+            case Effect.Post post when !heldPosts.containsKey(post.to()) -> log.member(post.to());
+            case Effect.Synced(LogTail.Waiter waiter) -> waiter.neighbour();
+            default -> null;
+        };
+    }
+
+    /** Whether the shard neither has decisions in the log nor depends on any, so that it may write alone. */
+    boolean isClear() {
+        return waiting.isEmpty() && member.isDurable(member.last());
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    boolean isLost() {
+        return member.isLost();
+    }
+
+    @Nullable
+    KontorException full() {
+        return isClear() ? null : log.full();
+    }
+
+    /** Whether the next decisions are to go into the log. */
+    boolean wants(Out decided, boolean isTransacting) {
+        if (bytes >= Limits.RECORD) {
+            return false;
+        }
+        if ((isTransacting || !isClear()) && log.invites(member, isTransacting)) {
+            return true;
+        }
+        return decided.urgency().takeEarly()
+                && decided.effects().stream().anyMatch(effect -> member.mayTell(earlyReceiver(effect)));
+    }
+
+    /** Appends decisions, and returns the sequence of their record. */
+    long append(ShardRecord next, Out decisions, boolean isWriting) {
+        var segment = log.append(member, next, isWriting);
+        waiting.add(new Joined(segment, decisions, member.last()));
+        bytes += segment.eventBytes();
+        return segment.sequence();
+    }
+
+    /** Carries out and removes those effects of appended decisions that need not wait. */
+    void tellEarly(Out decisions) {
+        decisions.removeEffects(effect -> {
+            var receiver = earlyReceiver(effect);
+            if (receiver == null || !log.link(member, receiver)) {
+                hold(effect);
+                return false;
+            }
+            if (effect instanceof Effect.Post post) {
+                receiver.mailbox.accept(new ShardCommand.Deliver(shard, post.envelopes()));
+            } else {
+                member.tail.synced((Effect.Synced) effect);
+            }
+            return true;
+        });
+    }
+
+    /** Notes that an effect waits for the disk. */
+    void hold(Effect effect) {
+        if (effect instanceof Effect.Post post) {
+            heldPosts.put(post.to(), post);
+        }
+    }
+
+    void released(Effect.Post post) {
+        heldPosts.remove(post.to(), post);
+    }
+
+    void lacksRoom(KontorException refusal) {
+        log.lacksRoom(member, refusal);
+    }
+
+    void wroteAlone() {
+        if (!waiting.isEmpty()) {
+            log.wroteAlone(member);
+        }
+    }
+
+    /** Removes and returns the decisions that have become durable. */
+    List<Joined> takeDurable() {
+        var durable = new ArrayList<Joined>(0);
+        while (!waiting.isEmpty() && member.isDurable(waiting.element().group())) {
+            bytes -= waiting.element().segment().eventBytes();
+            durable.add(waiting.remove());
+        }
+        return durable;
+    }
+}
