@@ -58,11 +58,14 @@ class PlantedBugsTest {
                 "release(decisions); phase = new Phase.Writing(record, new Out(), null); host.write(record);"),
         EVENT_DATED_BEFORE_ITS_RUN(
                 "entity/EntityWrites", "now.isBefore(request.since()) ? request.since() : now", "now"),
-        ANSWER_THAT_LEAVES_TOO_EARLY("entity/EntityMachine", "if (caller instanceof Incarnation.Insider", "if (true"),
+        ANSWER_THAT_LEAVES_TOO_EARLY(
+                "entity/EntityMachine", "caller instanceof Incarnation.Insider && neighbour == null", "true"),
         READ_THAT_DOES_NOT_WAIT(
                 "shard/Incarnation", "durable().thenApply(_ -> store)", "CompletableFuture.completedStage(store)"),
         REFUSAL_THAT_DOES_NOT_END_THE_INCARNATION(
-                "shard/ShardDriver", "abort();\n            return;", "sequence--; written(); return;"),
+                "shard/ShardDriver",
+                "!Store.lacksRoom(full)) {",
+                "!Store.lacksRoom(full)) { sequence--; written(); if (true) return;"),
         ENTITY_THAT_SURVIVES_ITS_FRONT("shard/LogTail", "return over;", "return false;"),
         PLACE_GIVEN_TWICE("shard/ShardDriver", "host.retryLater();", "sequence--; host.retryLater();"),
         STEP_OF_A_LOST_RUN("shard/Incarnation", "insider.incarnation() == this", "true"),

@@ -54,7 +54,7 @@ public final class Incarnation {
 
         /** Completes when the run's shard can store nothing without all that is now in the entity's log. */
         public CompletionStage<Void> mayKnow() {
-            return asked.tail.sync(false, own.member);
+            return asked.tail.sync(false, own.tail);
         }
     }
 

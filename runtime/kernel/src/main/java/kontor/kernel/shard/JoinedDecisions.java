@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kontor.kernel.Limits;
-import kontor.kernel.message.Envelope;
 import kontor.sdk.KontorException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,25 +31,20 @@ final class JoinedDecisions {
         this.log = member.log();
     }
 
-    /** Whether an effect belongs to a transaction. The receivers of other envelopes may look for their senders' rows in the store. */
-    static boolean mayLeaveEarly(Effect effect) {
-        return switch (effect) {
-            case Effect.Post post ->
-                post.envelopes().stream().allMatch(one -> one.envelope() instanceof Envelope.Transaction);
-            case Effect.Synced(LogTail.Waiter waiter) -> waiter.neighbour() != null;
-            default -> false;
-        };
-    }
-
     private JointLog.@Nullable Member earlyReceiver(Effect effect) {
-        if (!mayLeaveEarly(effect)) {
+        if (!Urgency.mayLeaveEarly(effect)) {
             return null;
         }
         return switch (effect) {
             case Effect.Post post when !heldPosts.containsKey(post.to()) -> log.member(post.to());
-            case Effect.Synced(LogTail.Waiter waiter) -> waiter.neighbour();
+            case Effect.Synced(LogTail.Waiter waiter) -> memberOf(waiter.neighbour());
             default -> null;
         };
+    }
+
+    private JointLog.@Nullable Member memberOf(@Nullable LogTail tail) {
+        var latest = tail == null ? null : log.member(tail.shard());
+        return latest != null && latest.tail.equals(tail) ? latest : null;
     }
 
     /** Whether the shard neither has decisions in the log nor depends on any, so that it may write alone. */

@@ -123,13 +123,7 @@ public final class JointLog {
 
         /** Whether another shard may hear of its decisions before they are durable. */
         boolean mayTell(@Nullable Member other) {
-            return other != null
-                    && other.log().equals(log())
-                    && !isLost
-                    && !other.isLost
-                    && !other.hasLeft
-                    && !isResting
-                    && full == null;
+            return other != null && !isLost && !other.isLost && !other.hasLeft && !isResting && full == null;
         }
     }
 

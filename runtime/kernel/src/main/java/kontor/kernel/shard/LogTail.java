@@ -34,11 +34,18 @@ final class LogTail {
     private record Key(String noun, String id) {}
 
     /** For a {@code neighbour} it is enough that its own later decisions cannot become durable first. */
-    record Waiter(CompletableFuture<Void> durable, boolean waitsForRoom, JointLog.@Nullable Member neighbour) {}
+    record Waiter(
+            CompletableFuture<Void> durable,
+            boolean waitsForRoom,
+            @Nullable LogTail neighbour) {}
 
     LogTail(int shard, Consumer<ShardCommand> mailbox) {
         this.shard = shard;
         this.mailbox = mailbox;
+    }
+
+    int shard() {
+        return shard;
     }
 
     synchronized void append(Stored stored) {
@@ -65,7 +72,7 @@ final class LogTail {
         return sync(waitsForRoom, null);
     }
 
-    CompletionStage<Void> sync(boolean waitsForRoom, JointLog.@Nullable Member neighbour) {
+    CompletionStage<Void> sync(boolean waitsForRoom, @Nullable LogTail neighbour) {
         var waiter = new Waiter(new CompletableFuture<>(), waitsForRoom, neighbour);
         synchronized (this) {
             if (over) {

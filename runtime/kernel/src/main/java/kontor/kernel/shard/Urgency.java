@@ -1,5 +1,7 @@
 package kontor.kernel.shard;
 
+import kontor.kernel.message.Envelope;
+
 /**
  * Whether a shard's decisions are to be written now. While a run executes inside the shard, its next decision follows
  * soon and can share the record: so a message is one commit, from its acceptance to the end of its run.
@@ -11,7 +13,7 @@ final class Urgency {
     private boolean hasEarly;
 
     void note(Effect effect) {
-        hasEarly |= JoinedDecisions.mayLeaveEarly(effect);
+        hasEarly |= mayLeaveEarly(effect);
         switch (effect) {
             case Effect.Inside _ -> runContinues();
             case Effect.Submitted _, Effect.Acknowledge _ -> answerWaits = true;
@@ -56,5 +58,15 @@ final class Urgency {
     void reset() {
         due = false;
         answerWaits = false;
+    }
+
+    /** Whether an effect belongs to a transaction. The receivers of other envelopes may look for their senders' rows in the store. */
+    static boolean mayLeaveEarly(Effect effect) {
+        return switch (effect) {
+            case Effect.Post post ->
+                post.envelopes().stream().allMatch(one -> one.envelope() instanceof Envelope.Transaction);
+            case Effect.Synced(LogTail.Waiter waiter) -> waiter.neighbour() != null;
+            default -> false;
+        };
     }
 }

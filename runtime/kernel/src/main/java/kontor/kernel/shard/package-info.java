@@ -13,6 +13,7 @@
  *       {@code HeldRuns}, {@code BatchMembers};
  *   <li>{@link kontor.kernel.shard.ShardMachine}, which builds these parts and gives each command to one, and
  *       {@link kontor.kernel.shard.ShardDriver}, which writes its decisions. {@code WaitSearches} stands in front of it.
+ *       During transactions it writes through the node's {@code JointLog}.
  * </ol>
  */
 @PublicApi
