@@ -91,6 +91,7 @@ class ProxiedPageTest {
                 requireCurrentClient(staff, pages.resolve("kontor-client"));
                 staff.post("/db/Product", "{'id':'lamp','name':'Desk lamp','price':30,'inventory':40}");
                 TenantPagesTest.checkOut(staff, "first", "ada", 1);
+                TenantPagesTest.awaitShipped(staff, "first");
                 page.navigate("/");
                 TenantPagesTest.fillCart(page, token(provider, 3_600));
                 page.evaluate(FIGURES);
@@ -136,6 +137,8 @@ class ProxiedPageTest {
 
         TenantPagesTest.checkOut(staff, "third", "ada", 1);
         assertFigures(page, "live 90");
+        // The page's own client reconnects by itself, and its new row moves the button that is clicked next.
+        assertThat(page.locator("#orders tr")).hasCount(3);
     }
 
     private static void ordersOnce(Page page, Caller staff) {

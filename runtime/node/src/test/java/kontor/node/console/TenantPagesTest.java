@@ -105,6 +105,7 @@ class TenantPagesTest {
             staff.post("/keys/ada/revoke", "");
             checkOut(staff, "cart-18", "ada", 1);
             assertThat(page.locator("#orders")).containsText("cart-18");
+            awaitShipped(staff, "cart-18");
 
             staff.post("/keys/renewed/revoke", "");
             assertThat(page.locator("#state")).containsText("Signed out");
@@ -114,6 +115,11 @@ class TenantPagesTest {
         } finally {
             site.stop(0);
         }
+    }
+
+    /** An order under way changes the stock, whose buttons the page then replaces, even in the middle of a click. */
+    static void awaitShipped(Caller staff, String order) {
+        Caller.await(() -> staff.get("/db/Order/" + order).at("/state/status").equals("shipped"));
     }
 
     static void copyPage(Path served, String node) throws IOException {
