@@ -279,13 +279,15 @@ class IncidentTest {
 
         Operator.await(() -> bank.count("Loan", "{}"), count -> count == 1);
         assertThat(bank.get("/db/Loan/other").at("/state/tenant").asText()).isEqualTo("cars");
-        assertThat(bank.get("/runs?rule=Bank.bill").path("items")).isEmpty();
+        // The clean-up that an earlier setting began may have deleted the entities, but was already past the runs.
+        Operator.await(() -> bank.get("/runs?rule=Bank.bill").path("items"), JsonNode::isEmpty);
         assertThat(bank.get("/runs?rule=Bank.dun").path("items")).hasSize(3);
+        // Otherwise a clean-up that is still under way would delete the next loans too.
+        succeeds(bank, "retention Loan 90d --yes");
         bank.write("POST", "/db/Loan/d", "{'tenant':'new','code':'a'}");
     }
 
     private static void purgeInvoices(Operator bank) {
-
         bank.awaitState(bank.send("Loan.billed", "{'id':'x','number':0}"), "completed");
         succeeds(bank, "purge Invoice --all --yes");
         bank.awaitState(bank.send("Loan.billed", "{'id':'x','number':0}"), "completed");
