@@ -140,6 +140,27 @@ class TransactionRehearsalTest {
         });
     }
 
+    static final class Optimistic implements Business {
+        final Rule doubled = on($.Purse.forked, request -> all(request.purses(), Long.class, _ -> doubleBalance()));
+
+        private static long doubleBalance() {
+            while (true) {
+                var read = db.versioned($.Purse, "a");
+                sleep(Duration.ofMinutes(1));
+                try {
+                    db.atomically(tx -> {
+                        tx.require($.Purse, "a", where($.Purse.version.is(read.version())));
+                        tx.update(
+                                $.Purse, "a", $.Purse.cents.to(2 * read.entity().cents()));
+                    });
+                    return read.version();
+                } catch (Db.TransactionRefusedException refused) {
+                    mark(refused.reason().name());
+                }
+            }
+        }
+    }
+
     static final class Mistaken implements Business {
         final Rule mistaken = on($.Purse.marked, request -> {
             var kept = new AtomicReference<Db.Transaction>();
@@ -467,5 +488,16 @@ class TransactionRehearsalTest {
                 .when($.Purse.marked, request(0, reason, id))
                 .after(Duration.ofHours(2))
                 .then(world -> assertThat(marks(world)).containsExactly(reason + " Purse " + id));
+    }
+
+    @Test
+    void runsThatHaveReadTheSameVersionLoseNoUpdateIfTheyReadAgain() {
+        bank(Optimistic.class)
+                .when($.Purse.forked, request(0, "1", "2", "3", "4"))
+                .after(Duration.ofHours(1))
+                .then(world -> {
+                    assertThat(balances(world)).containsExactly(1_600L, 0L, 0L);
+                    assertThat(marks(world)).containsOnly("CONDITION_NOT_MET");
+                });
     }
 }

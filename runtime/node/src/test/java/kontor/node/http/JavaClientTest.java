@@ -2,6 +2,7 @@ package kontor.node.http;
 
 import static kontor.sdk.Do.where;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
@@ -111,6 +112,26 @@ class JavaClientTest {
         assertThat(failure(() -> client.send($.Customer.signup, other, "Müller 1"))
                         .code())
                 .isEqualTo("KON-1409");
+    }
+
+    @Test
+    void aClientLearnsFromANodeThatItOwnsASubject() throws IOException {
+        // It answers 404 to everything, which is no reason to try the next address.
+        var other = server();
+        var olga = new Customer("olga", "olga@example.com", "Olga", null);
+        var builder = KontorClient.at("http://127.0.0.1:" + other.getAddress().getPort(), node.url())
+                .key(KEY)
+                .patience(Patience.USUAL);
+        try (var plain = builder.build();
+                var direct = builder.sendToOwners(true).build()) {
+            assertThat(failure(() -> plain.send($.Customer.signup, olga))).isNotNull();
+
+            Caller.await(() -> catchThrowable(() -> direct.send($.Customer.signup, olga)) == null);
+
+            Caller.await(() -> client.find($.Account, olga.email()).isPresent());
+        } finally {
+            other.stop(0);
+        }
     }
 
     @Test
