@@ -37,15 +37,29 @@ function showConnection(queries) {
   else element("#state").textContent = states.every(({ status }) => status === "live") ? "Live" : "Connecting …";
 }
 
+/** Keeps the elements that are still wanted, because a button that is replaced in the middle of a click loses that click. */
+function update(shown, wanted) {
+  const children = [...wanted.childNodes];
+  children.forEach((next, i) => {
+    const old = shown.childNodes[i];
+    // A row is known by its first cell, so that a click never reaches the button of another order.
+    const isSame = old?.cloneNode().isEqualNode(next.cloneNode()) && (!next.matches?.("tr, button") || old.firstChild?.textContent === next.firstChild?.textContent);
+    if (isSame) update(Object.assign(old, { onclick: next.onclick }), next);
+    else if (old) old.replaceWith(next);
+    else shown.append(next);
+  });
+  while (shown.childNodes.length > children.length) shown.lastChild.remove();
+}
+
 function fill(selector, rows, empty) {
-  const body = element(selector);
-  const heads = body.parentElement.tHead.rows[0].cells;
-  body.replaceChildren();
+  const body = document.createElement("tbody");
+  const heads = element(selector).parentElement.tHead.rows[0].cells;
   for (const values of rows) {
     const row = body.insertRow();
     values.forEach((value, i) => Object.assign(row.insertCell(), { className: heads[i].className }).append(...[value].flat()));
   }
   if (!rows.length) Object.assign(body.insertRow().insertCell(), { textContent: empty, colSpan: heads.length });
+  update(element(selector), body);
 }
 
 function status(order) {

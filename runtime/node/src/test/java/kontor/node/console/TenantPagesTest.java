@@ -84,7 +84,7 @@ class TenantPagesTest {
             button(page, "Sign in").click();
             assertThat(page.locator("#orders")).hasText("You have no orders yet.");
 
-            checkOut(staff, "cart-of-bob", "bob", 5);
+            aClickCountsAlthoughBobBuysInTheMiddleOfIt(page, staff);
             checkOut(staff, "cart-17", "ada", 2);
 
             assertThat(page.locator("#orders td"))
@@ -117,7 +117,17 @@ class TenantPagesTest {
         }
     }
 
-    /** An order under way changes the stock, whose buttons the page then replaces, even in the middle of a click. */
+    private static void aClickCountsAlthoughBobBuysInTheMiddleOfIt(Page page, Caller staff) {
+        button(page, "Add Desk lamp").hover();
+        page.mouse().down();
+        checkOut(staff, "cart-of-bob", "bob", 5);
+        assertThat(page.locator("#stock")).containsText("35");
+        page.mouse().up();
+        assertThat(page.locator("#cart")).containsText("Desk lamp");
+        button(page, "Remove one Desk lamp").click();
+    }
+
+    /** An order under way changes the tables, which can move a button away in the middle of a click. */
     static void awaitShipped(Caller staff, String order) {
         Caller.await(() -> staff.get("/db/Order/" + order).at("/state/status").equals("shipped"));
     }
