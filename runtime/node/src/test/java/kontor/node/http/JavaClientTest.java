@@ -2,7 +2,6 @@ package kontor.node.http;
 
 import static kontor.sdk.Do.where;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
@@ -126,7 +125,7 @@ class JavaClientTest {
                 var direct = builder.sendToOwners(true).build()) {
             assertThat(failure(() -> plain.send($.Customer.signup, olga))).isNotNull();
 
-            Caller.await(() -> catchThrowable(() -> direct.send($.Customer.signup, olga)) == null);
+            Caller.await(() -> failure(() -> direct.send($.Customer.signup, olga)) == null);
 
             Caller.await(() -> client.find($.Account, olga.email()).isPresent());
         } finally {
