@@ -28,6 +28,14 @@ groups:
           summary: "{{ $labels.instance }} is paused, and runs no rules"
           description: "After a restore read ./kontor abandoned. ./kontor resume ends the pause."
 
+      - alert: KontorPausesStale
+        expr: kontor_pauses_stale == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} holds its runs, because it cannot read which rules are paused"
+          description: "Check its connection to the store. Its log gives the cause with KON-5183."
+
       - alert: KontorRulePaused
         expr: kontor_rules_paused > 0
         for: 1h

@@ -323,7 +323,6 @@ public final class KontorNode implements AutoCloseable {
         LOG.info("stopping: no more messages are accepted");
         ingress.close();
         keys.close();
-        pause.close();
         try {
             // A node that has lost its cluster cannot finish anything.
             if (!lost().toCompletableFuture().isDone()) {
@@ -339,6 +338,8 @@ public final class KontorNode implements AutoCloseable {
         housekeeping.close();
         files.close();
         pekko.close();
+        // Only now, because the last runs must still learn of a pause.
+        pause.close();
         webhooks.close();
         deployments.close();
         vendors.close();

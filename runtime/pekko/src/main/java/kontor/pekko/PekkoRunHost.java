@@ -36,6 +36,7 @@ import kontor.kernel.run.Ticket;
 import kontor.kernel.run.TransactionMove;
 import kontor.kernel.shard.EachPage;
 import kontor.kernel.shard.EntityCalls;
+import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
 import kontor.pekko.LocalShards.LocalShard;
@@ -251,7 +252,7 @@ final class PekkoRunHost implements RunHost {
             runs.forget(execution.run, execution.token);
             abandon();
         }
-        if (node.pause().rules().holds(model.firstNameOf(ticket.run().rule()))) {
+        if (PausedRules.stops(node.pause().known(), model, ticket.run().rule())) {
             suspend(progress, new Suspension.Paused());
         }
         followDeployment(progress);

@@ -108,7 +108,7 @@ final class ShardActor {
                 node.guard(),
                 node.memory(),
                 settings.maxWaiting());
-        machine.startWith(node.pause().rules(), node.rates());
+        machine.startWith(node.pause().known(), node.rates());
         if (node.isPaused()) {
             machine.pause();
         }
@@ -254,7 +254,7 @@ final class ShardActor {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
         }
-        driver.follow(node.pause().rules(), node.rates());
+        driver.follow(node.pause().known(), node.rates());
         driver.setPaused(node.isPaused(), now);
         commits.received(command);
         driver.handle(command, now);

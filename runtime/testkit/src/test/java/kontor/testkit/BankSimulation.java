@@ -132,6 +132,7 @@ final class BankSimulation {
 
     private void pause(int kind) {
         node.setPaused(kind == 1);
+        node.setPausesStale(kind == 3);
         FIRST.rules().stream()
                 .map(RuleModel::name)
                 .collect(Collectors.partitioningBy(_ -> kind == 2 && random.nextBoolean()))

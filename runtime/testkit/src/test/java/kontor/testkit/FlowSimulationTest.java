@@ -114,7 +114,7 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
-        Seeds.first(SEEDS / 2).forEach(seed -> new Life(seed).play(true));
+        Seeds.first(SEEDS * 3 / 4).forEach(seed -> new Life(seed).play(true));
     }
 
     @Test
@@ -200,9 +200,10 @@ class FlowSimulationTest {
         private void togglePause() {
             node.advance(paused ? PERIOD.multipliedBy(3) : Duration.ZERO);
             paused = !paused;
-            boolean ofRules = random.nextBoolean();
-            node.setPaused(paused && !ofRules);
-            node.setPaused(MODEL.rules().stream().map(RuleModel::name).toList(), paused && ofRules, null);
+            int kind = random.nextInt(3);
+            node.setPaused(paused && kind == 0);
+            node.setPausesStale(paused && kind == 1);
+            node.setPaused(MODEL.rules().stream().map(RuleModel::name).toList(), paused && kind == 2, null);
             if (paused) {
                 node.crash();
             }

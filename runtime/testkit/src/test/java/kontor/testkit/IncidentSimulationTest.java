@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.kernel.backend.CleanUp;
@@ -223,6 +224,67 @@ class IncidentSimulationTest {
             life.assertDoneInOrder("");
             assertThat(life.store.everyRun()).allMatch(run -> run.state() == RunState.COMPLETED && run.error() == null);
         });
+    }
+
+    @Test
+    @Simulator
+    void aNodeThatCannotReadThePausesTakesNoStepAndThenFollowsThoseThatItHasMissed() {
+        var verbs = List.of("hit", "claimed", "housed");
+        Seeds.first(SEEDS).forEach(seed -> {
+            var dice = new Dice(seed);
+            var random = dice.random().split();
+            var life = new Life(dice);
+            for (int i = 0; i < 40; i++) {
+                life.node.setPausesStale(random.nextInt(3) == 0);
+                life.send(verbs.get(random.nextInt(3)), SUBJECTS.get(random.nextInt(3)));
+                life.node.work(random.nextInt(60));
+                if (random.nextInt(6) == 0) {
+                    life.node.setPaused("Desk.claimed", random.nextBoolean(), null);
+                }
+            }
+            life.node.setPausesStale(true);
+            life.node.setPaused(List.of("Desk.hit", "Desk.claimed"), true, null);
+            dice.calm();
+            life.node.advance(Duration.ofHours(1));
+            life.writes.clear();
+            verbs.forEach(verb -> life.send(verb, "a"));
+            life.node.advance(Duration.ofHours(1));
+            assertThat(life.writes).isEmpty();
+
+            life.node.setPausesStale(false);
+            life.node.advance(Duration.ofHours(1));
+            assertThat(life.writes).allMatch(write -> write.id().startsWith("housed"));
+            life.assertDoneInOrder("housed");
+
+            life.node.setPaused(List.of("Desk.hit", "Desk.claimed"), false, null);
+            life.node.advance(Duration.ofHours(1));
+            life.assertDoneInOrder("");
+            assertThat(life.store.everyRun()).allMatch(run -> run.state() == RunState.COMPLETED && run.error() == null);
+        });
+    }
+
+    @Test
+    void aRunStopsBetweenAnyTwoStepsWhenThePausesBecomeStaleAndUsesUpNoAttempt() {
+        var stoppedAfter = new TreeSet<Integer>();
+        for (int steps = 0; !stoppedAfter.contains(2); steps++) {
+            var life = new Life(Chance.NONE);
+            life.send("hit", "fix");
+            life.node.awaitIdle();
+            life.writes.clear();
+            life.send("raced", "a");
+            life.node.work(steps);
+            life.node.setPausesStale(true);
+            life.send("raced", "a");
+            life.node.advance(days(1));
+            stoppedAfter.add(life.writes.size());
+            assertThat(stoppedAfter.last()).isLessThanOrEqualTo(2);
+
+            life.node.setPausesStale(false);
+            life.node.awaitIdle();
+            life.assertDoneInOrder("raced");
+            assertThat(life.store.everyRun()).allMatch(run -> run.attempts() == 1);
+        }
+        assertThat(stoppedAfter).containsExactly(0, 1, 2);
     }
 
     @ParameterizedTest

@@ -106,6 +106,7 @@ final class Simulation implements Witness {
     private final List<Event<Tally.Hit>> verbs;
 
     private boolean pauses;
+    private boolean stalePauses;
     private boolean paused;
 
     /** Whether the node has started paused, so that no earlier attempt is under way. */
@@ -137,6 +138,12 @@ final class Simulation implements Witness {
         return this;
     }
 
+    /** Lets the node's lease on the pauses expire now and then. */
+    Simulation withStalePauses() {
+        stalePauses = true;
+        return this;
+    }
+
     void run() {
         // The schedule begins by the true time.
         node.advance(Duration.ofMinutes(9));
@@ -148,6 +155,9 @@ final class Simulation implements Witness {
             }
             if (pauses && random.nextInt(8) == 0) {
                 setPaused(!paused);
+            }
+            if (stalePauses) {
+                node.setPausesStale(i + 1 < actions && random.nextInt(3) == 0);
             }
         }
         if (paused) {

@@ -42,6 +42,15 @@ class SimulatorTest {
 
     @Test
     @Simulator
+    void aNodeThatCannotReadThePausesNowAndThenDoesEverythingOnce() {
+        var seeds = Seeds.first(SEEDS / 10).stream();
+        seeds.parallel()
+                .forEach(seed ->
+                        simulate(seed, new Simulation(MODEL, seed).withPauses().withStalePauses()));
+    }
+
+    @Test
+    @Simulator
     void branchesStandOrFallWithTheirParentWhateverHappens() {
         Seeds.first(SEEDS / 10).stream().parallel().forEach(SimulatorTest::simulateSagas);
     }

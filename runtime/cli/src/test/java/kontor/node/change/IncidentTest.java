@@ -24,6 +24,7 @@ import kontor.node.cli.CommandLines;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
+import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,8 +106,7 @@ class IncidentTest {
                 var second = new Stage(
                         Files.createDirectory(folder.resolve("second")), FAULTY, StoreSettings.joining(settings))) {
             var bank = first.operator();
-            Operator.await(
-                    () -> bank.get("/cluster").findValuesAsText("shards"), shards -> shards.equals(List.of("2", "2")));
+            awaitBalance(bank);
             pay(bank, 0, 25);
             var isOver = new AtomicBoolean();
             var load = CompletableFuture.supplyAsync(
@@ -131,16 +131,57 @@ class IncidentTest {
             succeeds(second.operator(), "resume --rule Bank.post --rate 200");
             isOver.set(true);
 
-            int sent = load.join();
-            for (int loan = 0; loan < 5; loan++) {
-                assertThat(awaitEntries(bank, "l" + loan, sent / 5))
-                        .containsExactlyElementsOf(IntStream.iterate(loan, i -> i < sent, i -> i + 5)
-                                .boxed()
-                                .toList());
-            }
+            assertPostedInOrder(bank, load.join());
             offboard(bank);
             expire(first);
             purgeThroughABackupAndATakeover(first, second);
+        }
+    }
+
+    @Test
+    void aNodeThatCanWriteButNotReadThePausesDoesNotExecuteAPausedRule() throws Exception {
+        var server = PostgresServer.shared();
+        var database = server.newDatabase();
+        var role = "blind_" + database;
+        server.execute(
+                database,
+                "CREATE ROLE %s LOGIN PASSWORD '%s' IN ROLE %s"
+                        .formatted(role, server.password(), PostgresServer.USER));
+        var settings = StoreSettings.postgres(folder, database) + SMALL;
+        var ofSecond = StoreSettings.joining(settings).replace("user=" + PostgresServer.USER, "user=" + role);
+        try (var first = new Stage(folder, BANK, settings);
+                var second = new Stage(Files.createDirectory(folder.resolve("second")), BANK, ofSecond)) {
+            var bank = first.operator();
+            awaitBalance(bank);
+            // The policy divides by zero for this one document. The first node is a superuser, and so exempt.
+            server.execute(database, """
+                    CREATE POLICY blind ON kontor.document_name USING (1 / (name <> '%s')::int = 1);
+                    ALTER TABLE kontor.document_name ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY
+                    """.formatted(JournalName.RULE_PAUSES.text()));
+
+            succeeds(bank, "pause --rule Bank.post");
+            pay(second.operator(), 0, 25);
+            second.operator().write("POST", "/db/Loan/a", "{'tenant':'bikes'}");
+            assertThat(second.operator().get("/rules/pauses").path("items")).isEmpty();
+
+            server.execute(database, "ALTER TABLE kontor.document_name DISABLE ROW LEVEL SECURITY");
+            awaitEntries(bank, "audit", 25);
+            assertThat(bank.count("Book", "{}")).isOne();
+            succeeds(bank, "resume --rule Bank.post");
+            assertPostedInOrder(bank, 25);
+        }
+    }
+
+    private static void awaitBalance(Operator bank) {
+        Operator.await(() -> bank.get("/cluster").findValuesAsText("shards"), List.of("2", "2")::equals);
+    }
+
+    private static void assertPostedInOrder(Operator bank, int sent) {
+        for (int loan = 0; loan < 5; loan++) {
+            assertThat(awaitEntries(bank, "l" + loan, sent / 5))
+                    .containsExactlyElementsOf(IntStream.iterate(loan, i -> i < sent, i -> i + 5)
+                            .boxed()
+                            .toList());
         }
     }
 

@@ -11,11 +11,15 @@ final class StoreSettings {
     private StoreSettings() {}
 
     static String postgres(Path folder) throws SQLException {
+        return postgres(folder, PostgresServer.shared().newDatabase());
+    }
+
+    static String postgres(Path folder, String database) {
         var server = PostgresServer.shared();
         return cluster(
                 folder,
                 "kind = postgres, postgres.url = \"%s?user=%s&password=%s\""
-                        .formatted(server.url(server.newDatabase()), PostgresServer.USER, server.password()));
+                        .formatted(server.url(database), PostgresServer.USER, server.password()));
     }
 
     static String cassandra(Path folder, String keyspace) {

@@ -39,10 +39,15 @@ public interface NodePause {
 
     /** Returns the pauses of single rules as this node knows them, without blocking. */
     default RulePauses rules() {
-        return RulePauses.NONE;
+        return known().rules();
     }
 
-    /** Changes them durably. The change may be applied more than once. Blocks. */
+    /** The same, and whether runs can rely on it. */
+    default KnownPauses known() {
+        return KnownPauses.NONE;
+    }
+
+    /** Changes them durably, and blocks until no node begins a step of a paused rule. The change may be applied more than once. */
     default RulePauses changeRules(UnaryOperator<RulePauses> change) {
         throw new KontorException(Code.NOT_SUPPORTED, "this node cannot store the pause of a rule");
     }

@@ -223,7 +223,7 @@ public interface RunHost {
         /** The run waits for the first of several messages; all have the same step and end. */
         record AnyOf(List<Next> waits) implements Suspension {}
 
-        /** Its rule is paused. */
+        /** Its rule is paused, or its node cannot tell. */
         @ApiStatus.Internal
         record Paused() implements Suspension {}
 

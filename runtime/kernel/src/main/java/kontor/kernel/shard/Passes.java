@@ -378,7 +378,7 @@ final class Passes {
         }
         setTimer(gates.nextDue(), out);
         setTimer(askers.nextDue(), out);
-        admitted.read(context.isPaused(), out);
+        admitted.read(context.holdsAll(), out);
     }
 
     private void setTimer(@Nullable Instant due, Out out) {

@@ -2,6 +2,7 @@ package kontor.kernel.shard;
 
 import java.util.Set;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.run.WriteRule;
 import kontor.kernel.webhook.SubscriptionRules;
 
@@ -17,6 +18,11 @@ public final class PausedRules {
     /** Whether a rule can be paused. */
     public static boolean holds(String rule) {
         return !RUNNING.contains(rule);
+    }
+
+    /** Whether a rule may take no further step, because it is paused or may be. */
+    public static boolean stops(KnownPauses known, Model model, String rule) {
+        return (known.isStale() && holds(rule)) || known.rules().holds(model.firstNameOf(rule));
     }
 
     /** Whether a paused node carries out the messages of a type. */

@@ -75,7 +75,7 @@ final class RunWaiters {
             var open = new OpenMessage(waiting, message);
             for (var run : runs) {
                 open.runs.put(run.id(), view(run));
-                if (wait && !run.state().ended() && !context.holds(run.rule())) {
+                if (wait && !run.state().ended() && !context.holdsUntilResumed(run.rule())) {
                     open.open++;
                     byRun.put(run.id(), open);
                 }

@@ -8,6 +8,7 @@ import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.RulePauses;
 import kontor.kernel.run.RunRecord;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class ShardContext {
     private final Guard guard;
     private Model model;
     private boolean paused;
-    private RulePauses pauses = RulePauses.NONE;
+    private KnownPauses pauses = KnownPauses.NONE;
     private @Nullable ResumeRates rates;
     private BiFunction<RunRecord, Message, RunRecord> naming = (run, _) -> run;
 
@@ -58,23 +59,33 @@ final class ShardContext {
         paused = next;
     }
 
-    /** Whether the runs of a rule must wait until it or the node is resumed. */
+    /** Whether the runs of all rules that can be paused must wait. */
+    boolean holdsAll() {
+        return paused || pauses.isStale();
+    }
+
+    /** Whether the runs of a rule must wait until it or the node is resumed, or until the node has read the pauses again. */
     boolean holds(String rule) {
+        return (holdsAll() && PausedRules.holds(rule)) || isPaused(rule);
+    }
+
+    /** Whether they wait for an operator. */
+    boolean holdsUntilResumed(String rule) {
         return (paused && PausedRules.holds(rule)) || isPaused(rule);
     }
 
     boolean isPaused(String rule) {
-        return pauses.holds(model.firstNameOf(rule));
+        return pauses.rules().holds(model.firstNameOf(rule));
     }
 
     Duration pausedSince(String rule, Instant start) {
-        return pauses.of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
+        return pauses.rules().of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
                 ? pause.lengthSince(start)
                 : Duration.ZERO;
     }
 
     /** Returns the previous pauses. */
-    RulePauses follow(RulePauses next, ResumeRates shared) {
+    KnownPauses follow(KnownPauses next, ResumeRates shared) {
         var before = pauses;
         pauses = next;
         rates = shared;
@@ -83,14 +94,14 @@ final class ShardContext {
 
     /** Whether a run that has been due since a time was held by a pause that has ended with a rate. */
     boolean paces(String rule, Instant due) {
-        return pauses.of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
+        return pauses.rules().of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
                 && pause.rate() != null
                 && !due.isAfter(pause.last().at());
     }
 
     /** Returns whether that rate lets another run continue now, and counts it if so. */
     boolean takeFromRate(String rule) {
-        var pause = pauses.of(model.firstNameOf(rule));
+        var pause = pauses.rules().of(model.firstNameOf(rule));
         return rates == null || pause == null || pause.rate() == null || rates.take(rule, pause.rate());
     }
 

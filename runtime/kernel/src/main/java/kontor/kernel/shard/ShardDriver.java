@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import kontor.kernel.model.Model;
-import kontor.kernel.port.RulePauses;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.Store;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
@@ -153,7 +153,7 @@ public final class ShardDriver {
 
     /** Follows the pauses of single rules. Resumed runs continue with the next command. */
     @ApiStatus.Internal
-    public void follow(RulePauses pauses, ResumeRates rates) {
+    public void follow(KnownPauses pauses, ResumeRates rates) {
         if (!stopping) {
             machine.follow(pauses, rates, decided);
         }

@@ -16,7 +16,7 @@ import kontor.kernel.message.LogicalClock;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.TransactionSignal;
 import kontor.kernel.model.Model;
-import kontor.kernel.port.RulePauses;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.Store.Due;
 import kontor.kernel.port.Store.Waiting;
 import kontor.kernel.port.WriteSizes;
@@ -270,13 +270,18 @@ public final class ShardMachine {
 
     /** Takes the pauses of single rules before the recovery. */
     @ApiStatus.Internal
-    public void startWith(RulePauses pauses, ResumeRates rates) {
+    public void startWith(KnownPauses pauses, ResumeRates rates) {
         context.follow(pauses, rates);
     }
 
     /** Follows a change of those pauses. */
-    void follow(RulePauses pauses, ResumeRates rates, Out out) {
-        var before = context.follow(pauses, rates);
+    void follow(KnownPauses known, ResumeRates rates, Out out) {
+        var knownBefore = context.follow(known, rates);
+        if (knownBefore.isStale() && !known.isStale()) {
+            answers.addDeferred();
+        }
+        var before = knownBefore.rules();
+        var pauses = known.rules();
         if (!before.byRule().equals(pauses.byRule())) {
             pauses.paused().stream()
                     .filter(rule -> !before.paused().contains(rule))

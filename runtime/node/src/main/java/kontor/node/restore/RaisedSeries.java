@@ -15,6 +15,7 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Gateway;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.RulePauses;
 import kontor.sdk.KontorException;
@@ -116,8 +117,8 @@ public final class RaisedSeries implements NodePause {
     }
 
     @Override
-    public RulePauses rules() {
-        return pause.rules();
+    public KnownPauses known() {
+        return pause.known();
     }
 
     @Override

@@ -2,11 +2,14 @@ package kontor.node.restore;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.NodePause;
 import kontor.kernel.port.RulePauses;
 import kontor.pekko.PekkoNode;
+import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
@@ -24,6 +27,10 @@ import org.slf4j.LoggerFactory;
 public final class StoredPause implements NodePause, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoredPause.class);
     private static final Duration POLL = Duration.ofSeconds(1);
+    /** A node of a cluster relies on a read for this long after it began. All versions in a cluster must agree on it. */
+    private static final Duration LEASE = Duration.ofSeconds(5);
+    /** Allows for clocks that run at different speeds, and for the duration of a poll. */
+    private static final Duration MARGIN = Duration.ofMillis(500);
 
     private final PlainJournal journal;
     private final AbandonedList list;
@@ -31,8 +38,16 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private volatile State state = State.NEVER;
     private volatile @Nullable Thread follower;
     private volatile StagingCalls calls = StagingCalls.UNLIMITED;
-    private volatile RulePauses rules = RulePauses.NONE;
+    private volatile Reading last = new Reading(RulePauses.NONE, 0);
+    private volatile @Nullable Throwable failure;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private long number;
+
+    private record Reading(RulePauses rules, long beganNanos) {
+        boolean hasExpired() {
+            return System.nanoTime() - beganNanos >= LEASE.toNanos();
+        }
+    }
 
     /** Reads the pause. Blocks. */
     public StoredPause(JournalStore store, InstantSource clock) {
@@ -53,7 +68,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
                     "{} the node is paused: no rule, schedule or delivery runs until ./kontor resume",
                     Code.NODE_PAUSED);
         }
-        pause.rules
+        pause.rules()
                 .paused()
                 .forEach(rule -> LOG.warn(
                         "{} the rule {} is paused until ./kontor resume --rule {}", Code.RULE_PAUSED, rule, rule));
@@ -89,8 +104,18 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     @Override
-    public RulePauses rules() {
-        return rules;
+    public KnownPauses known() {
+        var reading = last;
+        boolean isStale = follower != null && reading.hasExpired();
+        // Not left to the follower, which may be stuck in its read.
+        if (isStale && hasWarned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "{} this node has not read the pauses for {} seconds, and holds its runs until it has; check its connection to the store: {}",
+                    Code.PAUSES_STALE,
+                    LEASE.toSeconds(),
+                    Objects.toString(failure, "the store is slow, or this process was stalled"));
+        }
+        return new KnownPauses(reading.rules(), isStale);
     }
 
     @Override
@@ -103,10 +128,21 @@ public final class StoredPause implements NodePause, AutoCloseable {
             read();
         }
         if (follower != null) {
-            // The caller relies on the other nodes, too.
-            LockSupport.parkNanos(POLL.multipliedBy(3).dividedBy(2).toNanos());
+            // After the lease, each node has read the change or holds its runs. A late resumption does no harm.
+            awaitOtherNodes((changed.paused().isEmpty() ? POLL : LEASE).plus(MARGIN));
         }
         return changed;
+    }
+
+    private static void awaitOtherNodes(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KontorException(
+                    Code.NODE_UNAVAILABLE,
+                    "the change is stored, but this node is stopping before all others follow it; repeat the request");
+        }
     }
 
     private JournalDocument<RulePauses> storedRules() {
@@ -137,11 +173,14 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     private synchronized void read() {
-        rules = storedRules().read();
+        long began = System.nanoTime();
+        var rules = storedRules().read();
         versions().newerThan(number).ifPresent(later -> {
             state = later.value();
             number = later.number();
         });
+        last = new Reading(rules, began);
+        failure = null;
     }
 
     private DocumentVersions<State> versions() {
@@ -150,7 +189,8 @@ public final class StoredPause implements NodePause, AutoCloseable {
 
     /** Follows the changes that other nodes make, until closed. */
     private void follow() {
-        follower = Thread.ofVirtual().name("pause").start(() -> {
+        // A virtual thread would queue behind the runs of a busy node.
+        follower = Thread.ofPlatform().daemon().name("pause").start(() -> {
             try {
                 while (true) {
                     Thread.sleep(POLL);
@@ -166,8 +206,12 @@ public final class StoredPause implements NodePause, AutoCloseable {
         var before = state;
         try {
             read();
-        } catch (RuntimeException e) {
-            LOG.debug("the pause cannot be read; it stays as it is in the meantime", e);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            failure = e;
+            LOG.debug("the pauses cannot be read", e);
+        }
+        if (!last.hasExpired() && hasWarned.getAndSet(false)) {
+            LOG.info("the pauses are read again, and this node's runs continue");
         }
         if (state.paused() != before.paused()) {
             LOG.info(state.paused() ? "another node has paused the cluster" : "the cluster is resumed");

@@ -13,6 +13,7 @@ import kontor.kernel.entity.Stored;
 import kontor.kernel.guard.Guard;
 import kontor.kernel.message.LogicalClock;
 import kontor.kernel.model.Model;
+import kontor.kernel.port.KnownPauses;
 import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Write;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** The state that the parts of a virtual node share: time, the task queue, the store, and chance. */
 final class VirtualContext {
     RulePauses pauses = RulePauses.NONE;
+    /** The last read of the pauses, while the node cannot repeat it. */
+    @Nullable
+    RulePauses stalePauses;
+
     final ResumeRates rates = new ResumeRates(() -> 1, () -> TimeUnit.MILLISECONDS.toNanos(now().toEpochMilli()));
 
     final Model model;
@@ -60,6 +65,10 @@ final class VirtualContext {
         this.witness = witness;
         this.now = now;
         this.moment = now;
+    }
+
+    KnownPauses knownPauses() {
+        return stalePauses == null ? new KnownPauses(pauses, false) : new KnownPauses(stalePauses, true);
     }
 
     // --- time

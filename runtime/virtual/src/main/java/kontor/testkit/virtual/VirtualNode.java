@@ -241,6 +241,16 @@ public final class VirtualNode {
         shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
     }
 
+    /** Begins or ends a time in which the node's lease on the pauses of rules has expired, and it learns of no change. */
+    @ApiStatus.Internal
+    public void setPausesStale(boolean isStale) {
+        var before = context.knownPauses();
+        context.stalePauses = isStale ? before.rules() : null;
+        if (before.isStale() && !isStale) {
+            shards.forEach(shard -> shard.tell(new ShardCommand.Nudge()));
+        }
+    }
+
     /** Sends a request that belongs to no run to its entity. A crash may leave it unanswered. */
     @ApiStatus.Internal
     public CompletionStage<RunHost.EntityAnswer> ask(RunHost.EntityRequest request) {

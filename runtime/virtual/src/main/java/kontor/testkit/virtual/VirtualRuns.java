@@ -21,6 +21,7 @@ import kontor.kernel.run.RunHost.EntityRequest;
 import kontor.kernel.run.RunHost.Progress;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.shard.EntityCalls;
+import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardCommand;
 import kontor.sdk.KontorException;
 import kontor.testkit.virtual.RunThread.Request;
@@ -49,8 +50,8 @@ final class VirtualRuns {
         var thread = new RunThread(ticket.run().id(), token, rule.options().timeout(), context.outside.of(ticket));
         threads.put(thread.run, thread);
         var host = new VirtualHost(
-                () -> context.pauses.holds(
-                        context.model.firstNameOf(ticket.run().rule())),
+                () -> PausedRules.stops(
+                        context.knownPauses(), context.model, ticket.run().rule()),
                 context.model,
                 context.releases,
                 shard.incarnation(),

@@ -283,7 +283,7 @@ final class VirtualShard implements ShardDriver.Host {
                 memory,
                 Integer.MAX_VALUE);
         machine.nameRuns(context.outside::named);
-        machine.startWith(context.pauses, context.rates);
+        machine.startWith(context.knownPauses(), context.rates);
         if (node.isPaused()) {
             machine.pause();
         }
@@ -361,7 +361,7 @@ final class VirtualShard implements ShardDriver.Host {
         stepping = false;
         int size = Math.clamp(context.chance.batch(inbound.size()), 1, inbound.size());
         var now = moment();
-        driver().follow(context.pauses, context.rates);
+        driver().follow(context.knownPauses(), context.rates);
         driver().setPaused(node.isPaused(), now);
         for (int i = 0; i < size; i++) {
             var command = inbound.remove();

@@ -57,6 +57,10 @@ public final class HealthRoutes {
                 "rules.paused",
                 "The number of paused rules",
                 () -> context.gateway().nodePause().rules().paused().size());
+        metrics.gauge(
+                "pauses.stale",
+                "1 while the node holds its runs because it cannot read the pauses",
+                () -> context.gateway().nodePause().known().isStale() ? 1 : 0);
     }
 
     // A paused node is ready: a load balancer must let people reach its console.
