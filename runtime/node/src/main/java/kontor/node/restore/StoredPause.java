@@ -3,6 +3,8 @@ package kontor.node.restore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import kontor.kernel.port.KnownPauses;
@@ -31,6 +33,8 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(5);
     /** Allows for clocks that run at different speeds, and for the duration of a poll. */
     private static final Duration MARGIN = Duration.ofMillis(500);
+    /** Reads overlap, so that neither a slow store nor one dead connection lets the lease expire. */
+    private static final int MOST_READS = 4;
 
     private final PlainJournal journal;
     private final AbandonedList list;
@@ -38,10 +42,10 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private volatile State state = State.NEVER;
     private volatile @Nullable Thread follower;
     private volatile StagingCalls calls = StagingCalls.UNLIMITED;
-    private volatile Reading last = new Reading(RulePauses.NONE, 0);
+    private volatile Reading last = new Reading(RulePauses.NONE, System.nanoTime());
     private volatile @Nullable Throwable failure;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private long number;
+    private volatile long number;
 
     private record Reading(RulePauses rules, long beganNanos) {
         boolean hasExpired() {
@@ -157,8 +161,9 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private synchronized State change(State next) {
         read();
         while (changes(next)) {
-            if (versions().tryWrite(number + 1, next)) {
-                number++;
+            long following = number + 1;
+            if (versions().tryWrite(following, next)) {
+                number = following;
                 state = next;
                 break;
             }
@@ -172,15 +177,20 @@ public final class StoredPause implements NodePause, AutoCloseable {
         return state.paused() != next.paused() || next.cause() == Cause.RESTORE;
     }
 
-    private synchronized void read() {
+    private void read() {
         long began = System.nanoTime();
-        var rules = storedRules().read();
-        versions().newerThan(number).ifPresent(later -> {
+        adopt(new Reading(storedRules().read(), began), versions().newerThan(number));
+    }
+
+    private synchronized void adopt(Reading reading, Optional<DocumentVersions.Version<State>> version) {
+        version.filter(later -> later.number() > number).ifPresent(later -> {
             state = later.value();
             number = later.number();
         });
-        last = new Reading(rules, began);
-        failure = null;
+        if (reading.beganNanos() - last.beganNanos() >= 0) {
+            last = reading;
+            failure = null;
+        }
     }
 
     private DocumentVersions<State> versions() {
@@ -189,12 +199,19 @@ public final class StoredPause implements NodePause, AutoCloseable {
 
     /** Follows the changes that other nodes make, until closed. */
     private void follow() {
-        // A virtual thread would queue behind the runs of a busy node.
-        follower = Thread.ofPlatform().daemon().name("pause").start(() -> {
+        var reads = new Semaphore(MOST_READS);
+        follower = Thread.ofVirtual().name("pause").start(() -> {
             try {
                 while (true) {
                     Thread.sleep(POLL);
-                    refresh();
+                    reads.acquire();
+                    Thread.startVirtualThread(() -> {
+                        try {
+                            refresh();
+                        } finally {
+                            reads.release();
+                        }
+                    });
                 }
             } catch (InterruptedException e) {
                 LOG.debug("the pause is not followed any further");
@@ -206,7 +223,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
         var before = state;
         try {
             read();
-        } catch (RuntimeException | OutOfMemoryError e) {
+        } catch (RuntimeException e) {
             failure = e;
             LOG.debug("the pauses cannot be read", e);
         }
