@@ -192,11 +192,12 @@ final class Housekeeping implements AutoCloseable {
             if (!pause.state().paused()) {
                 var retention = entry.retention();
                 var before = PekkoNode.dueUntil().minus(retention);
-                var cutoffs = Cutoffs.at(
-                        before.plus(retention),
-                        retention,
-                        NodePurges.periodsOf(store).read().ofRules());
-                long pruned = cleanUp.run(cutoffs, messages -> keys.note(messages, PekkoNode.dueUntil()));
+                var periods = NodePurges.periodsOf(store);
+                var ofRules = periods.read().ofRules();
+                long pruned = cleanUp.run(
+                        Cutoffs.at(before.plus(retention), retention, ofRules),
+                        () -> periods.read().ofRules().equals(ofRules),
+                        messages -> keys.note(messages, PekkoNode.dueUntil()));
                 SealedResults.sweep(store);
                 measure(before);
                 if (pruned > 0) {

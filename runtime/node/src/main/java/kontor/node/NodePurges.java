@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kontor.kernel.backend.Parallel;
@@ -68,12 +69,12 @@ record NodePurges(NodeParts parts, PekkoNode pekko, NodeEntry entry, Runnable ch
     }
 
     @Override
-    public <T> List<T> forEach(List<String> ids, Function<String, T> work) {
+    public <T> List<T> forEach(List<String> ids, BooleanSupplier isWanted, Function<String, T> work) {
         pekko.gateway().requireUpgraded();
         return WatchedWrites.betweenBackups(
                 parts.store().inner(),
                 () -> Futures.await(Parallel.all(
-                        ids,
+                        isWanted.getAsBoolean() ? ids : List.<String>of(),
                         AT_ONCE,
                         id -> CompletableFuture.supplyAsync(() -> work.apply(id), Thread::startVirtualThread))));
     }

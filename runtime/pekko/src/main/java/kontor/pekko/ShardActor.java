@@ -254,7 +254,7 @@ final class ShardActor {
             // Other nodes may have written waits and messages under names that this one did not know yet.
             MessageMatcher.shardStarted(node, false);
         }
-        driver.follow(node.pause().known(), node.rates());
+        driver.follow(node.pause().known(), node.rates(), now);
         driver.setPaused(node.isPaused(), now);
         commits.received(command);
         driver.handle(command, now);

@@ -1,6 +1,7 @@
 package kontor.testkit;
 
 import static kontor.sdk.Do.about;
+import static kontor.sdk.Do.all;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.first;
@@ -33,6 +34,8 @@ import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Gateway.Operation;
+import kontor.kernel.port.KnownPauses;
+import kontor.kernel.port.RulePauses;
 import kontor.kernel.port.Write;
 import kontor.kernel.purge.Expiry;
 import kontor.kernel.purge.MatchingRows;
@@ -42,6 +45,7 @@ import kontor.kernel.purge.UnfinishedRuns;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.shard.PausedRules;
 import kontor.kernel.shard.ShardEvent;
 import kontor.kernel.shard.ShardRecord;
 import kontor.kernel.where.Filter;
@@ -61,6 +65,7 @@ import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules are paused and entities are purged at any moment, on a node that crashes. */
@@ -105,8 +110,26 @@ class IncidentSimulationTest {
             note("gathered", one);
         });
 
+        final Rule echoed =
+                on($.Tally.echoed, one -> fanOut("echoed", one)).inOrder().concurrency(5);
+        final Rule wondered = on($.Tally.wondered, one -> fanOut("wondered", one))
+                .inOrder()
+                .concurrency(1)
+                .shared("partner");
+
         final Rule regretted = on($.Tally.regretted, _ -> reserve());
         final Rule refused = on($.Tally.refused, _ -> reserve()).concurrency(1).shared("partner");
+
+        // Only the first message has branches, so that the next one could overtake it.
+        private static void fanOut(String rule, Tally.Hit hit) {
+            if (hit.number() == 1) {
+                all(List.of(1, 2), Integer.class, item -> {
+                    note("branch", hit);
+                    return item;
+                });
+            }
+            note(rule, hit);
+        }
 
         private static void reserve() {
             db.upsert($.Tally, "stock", $.Tally.hits.plus(1L));
@@ -154,6 +177,14 @@ class IncidentSimulationTest {
                     MODEL,
                     new Admission.Inbound(
                             "m" + number, Message.EVENTS, "Tally." + verb, null, node.now(), data, "", null)));
+        }
+
+        void hold(String verb, boolean byStalePauses, boolean isHeld) {
+            if (byStalePauses) {
+                node.setPausesStale(isHeld);
+            } else {
+                node.setPaused("Desk." + verb, isHeld, null);
+            }
         }
 
         EntityState row(String id) {
@@ -345,8 +376,40 @@ class IncidentSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"regretted", "refused"})
-    void aRunThatIsCancelledWithUndoIsCompensatedWhereverThePauseHasStoppedIt(String verb) {
+    @CsvSource({
+        "echoed,false,false",
+        "echoed,true,false",
+        "wondered,false,false",
+        "wondered,false,true",
+        "wondered,true,false"
+    })
+    void aParentWhoseBranchesAreHeldKeepsItsTurnAndLeavesASharedLimitToOthers(
+            String verb, boolean isStale, boolean crashes) {
+        boolean isDone = false;
+        for (int steps = 0; !isDone; steps++) {
+            var life = new Life(Chance.NONE);
+            life.node.awaitIdle();
+            life.send(verb, "a");
+            life.send(verb, "a");
+            life.node.work(steps);
+            isDone = life.node.isIdle();
+            life.hold(verb, isStale, true);
+            if (crashes) {
+                life.node.crash();
+            }
+            life.send("housed", "b");
+            life.node.advance(Duration.ofMinutes(1));
+            assertThat(life.row("housedb").exists()).as("after %d steps", steps).isNotEqualTo(isStale);
+
+            life.hold(verb, isStale, false);
+            life.node.advance(Duration.ofMinutes(1));
+            life.assertDoneInOrder("");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"regretted,false", "refused,false", "regretted,true", "refused,true"})
+    void aRunThatIsCancelledWithUndoIsCompensatedWhereverThePauseHasStoppedIt(String verb, boolean isStale) {
         boolean isAsleep = false;
         for (int steps = 0; !isAsleep; steps++) {
             var life = new Life(Chance.NONE);
@@ -354,11 +417,11 @@ class IncidentSimulationTest {
             life.send(verb, "a");
             life.node.work(steps);
             isAsleep = life.node.isIdle();
-            life.node.setPaused("Desk." + verb, true, null);
+            life.hold(verb, isStale, true);
             life.node.awaitIdle();
             life.node.operate(life.store.everyRun().getFirst().id(), Operation.UNDO);
             life.node.awaitIdle();
-            life.node.setPaused("Desk." + verb, false, null);
+            life.hold(verb, isStale, false);
             life.node.advance(Duration.ofMinutes(5));
 
             assertThat(Json.of(life.row("stock").state()).path("hits").asInt())
@@ -366,6 +429,14 @@ class IncidentSimulationTest {
                     .isZero();
             assertThat(life.store.everyRun().getFirst().state()).isEqualTo(RunState.CANCELLED);
         }
+    }
+
+    @Test
+    void onlyTheRunThatGeneratesAnApiKeyIsNotStoppedHalfway() {
+        var stale = new KnownPauses(RulePauses.NONE, true);
+        assertThat(MODEL.rules())
+                .filteredOn(rule -> PausedRules.holds(rule.name()) && !PausedRules.stops(stale, MODEL, rule.name()))
+                .containsExactly(MODEL.answering("API.generateKey"));
     }
 
     @Test
@@ -467,7 +538,7 @@ class IncidentSimulationTest {
         for (int day : List.of(2, 35, 45, 101)) {
             life.node.advanceTo(Simulation.START.plus(days(day)));
             new CleanUp(life.store, () -> MODEL, Runnable::run)
-                    .run(Cutoffs.at(life.node.now(), days(30), periods), _ -> {});
+                    .run(Cutoffs.at(life.node.now(), days(30), periods), () -> true, _ -> {});
             left.add(join(life.store.runs(null, null, 1_000, null)).items().stream()
                     .map(RunRecord::rule)
                     .filter(rule -> rule.startsWith("Desk."))

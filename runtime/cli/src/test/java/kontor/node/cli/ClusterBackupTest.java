@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import kontor.kernel.archive.Item;
 import kontor.kernel.archive.Items;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.port.Meters;
+import kontor.kernel.purge.RetentionPeriods;
 import kontor.node.OpenStore;
 import kontor.node.change.Operator;
 import kontor.node.change.Stage;
@@ -34,6 +36,8 @@ import kontor.store.cut.ClusterBackup;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
+import kontor.store.spi.JournalDocument;
+import kontor.store.spi.JournalName;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +115,44 @@ final class ClusterBackupTest {
             assertThat(made.nodes()).isOne();
             assertThat(lasting(archived)).containsExactlyInAnyOrderElementsOf(lasting(stored));
             assertThat(messages(archived)).isEqualTo(messages(stored));
+        }
+    }
+
+    @Test
+    void aPurgeAndAPeriodThatAreWithdrawnWhileTheyWaitForTheBackupDeleteNothing() throws Exception {
+        var source = site("source", "third");
+        try (var stage = source.start();
+                var store = OpenStore.withoutNouns(source.config(), Meters.NONE)) {
+            var desk = stage.operator();
+            desk.write("POST", "/db/Client/ada", "{'name':'Ada'}");
+            desk.write("POST", "/db/Visit/old", "{'client':'ada','fee':1}");
+            var run = desk.send("Client.mention", "{'id':'m','text':''}");
+            desk.awaitState(run, "completed");
+            // The shortest period of a request is an hour.
+            var brief = new RetentionPeriods.Setting(Duration.ofMillis(1), null, Instant.now());
+            new JournalDocument<>(
+                            store.plain(), JournalName.RETENTION.text(), RetentionPeriods.class, RetentionPeriods.NONE)
+                    .update(periods -> periods.with("Practice.mention", brief).with("Visit", brief));
+            var busy = whenFirstWritten(Places.folder(folder.resolve("place")), () -> {
+                // Any change starts a clean-up.
+                succeeded(kontor("retention", "Practice.leave", "1y", "--yes", "--url", desk.url()));
+                var job = "/jobs/"
+                        + desk.write("POST", "/purge/Client?all=true", "")
+                                .path("id")
+                                .asText();
+                Operator.await(() -> desk.get(job).path("state").asText(), "running"::equals);
+                desk.write("POST", job + "/stop", "");
+                succeeded(kontor("retention", "Practice.mention", "1y", "--yes", "--url", desk.url()));
+            });
+
+            new ClusterBackup(store, 8, "", busy, Duration.ofDays(1)).make(() -> {}, _ -> {}, _ -> {});
+
+            // Entities expire at the end of a clean-up.
+            Operator.await(() -> desk.count("Visit", "{}"), visits -> visits == 0);
+            assertThat(List.of(
+                            desk.count("Client", "{}"),
+                            desk.get("/runs/" + run).path("state").asText()))
+                    .isEqualTo(List.of(1L, "completed"));
         }
     }
 

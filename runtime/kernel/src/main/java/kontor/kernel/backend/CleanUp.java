@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,15 +44,15 @@ public final class CleanUp {
 
     /** Like {@link #run(Instant)}, and shows each batch to {@code deleting} first, which may block. */
     public long run(Instant before, Consumer<Collection<PrunePlan.Old>> deleting) {
-        return run(new Cutoffs(before, Map.of()), deleting);
+        return run(new Cutoffs(before, Map.of()), () -> true, deleting);
     }
 
-    /** The same for rules with periods of their own. */
-    public long run(Cutoffs cutoffs, Consumer<Collection<PrunePlan.Old>> deleting) {
+    /** The same for rules with periods of their own. It deletes no further batch once these have changed. */
+    public long run(Cutoffs cutoffs, BooleanSupplier areCurrent, Consumer<Collection<PrunePlan.Old>> deleting) {
         var model = newest.get();
         var found = RetentionHolds.find(store, model, cutoffs, holds);
         holds = found.all();
-        return await(store.prune(new Plan(model, cutoffs, found, deleting)));
+        return await(store.prune(new Plan(model, cutoffs, areCurrent, found, deleting)));
     }
 
     /** Returns the holds of the last pass. */
@@ -62,15 +63,22 @@ public final class CleanUp {
     private final class Plan implements PrunePlan {
         private final Model model;
         private final Cutoffs cutoffs;
+        private final BooleanSupplier areCurrent;
         private final Map<String, Instant> byType = new ConcurrentHashMap<>();
         private final RetentionHolds found;
         private final Consumer<Collection<Old>> deleting;
         private final Map<String, Instant> held = new HashMap<>();
         private Pruned recorded = Pruned.NONE;
 
-        Plan(Model model, Cutoffs cutoffs, RetentionHolds found, Consumer<Collection<Old>> deleting) {
+        Plan(
+                Model model,
+                Cutoffs cutoffs,
+                BooleanSupplier areCurrent,
+                RetentionHolds found,
+                Consumer<Collection<Old>> deleting) {
             this.model = model;
             this.cutoffs = cutoffs;
+            this.areCurrent = areCurrent;
             this.found = found;
             this.deleting = deleting;
             if (!cutoffs.byRule().isEmpty()) {
@@ -107,6 +115,9 @@ public final class CleanUp {
                 return CompletableFuture.completedStage(List.of());
             }
             return blocking(() -> {
+                if (!areCurrent.getAsBoolean()) {
+                    return List.of();
+                }
                 var free = found.withoutRelatives(candidates.values().stream()
                         .filter(old -> old.accepted().isBefore(cutoff(old.type())) && cutoffs.allow(store, model, old))
                         .toList());

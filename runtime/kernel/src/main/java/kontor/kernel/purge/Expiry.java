@@ -58,10 +58,15 @@ public final class Expiry {
             var page = ids.apply(cursor);
             if (!page.items().isEmpty()) {
                 // An operator who corrects a mistaken period must not have to wait for the end of the pass.
-                if (!Objects.equals(keep, host.periods().of(purge.rows().noun().firstName()))) {
+                var outcomes = host.forEach(
+                        page.items(),
+                        () -> Objects.equals(
+                                keep, host.periods().of(purge.rows().noun().firstName())),
+                        purge::expire);
+                if (outcomes.isEmpty()) {
                     break;
                 }
-                gone += Collections.frequency(host.forEach(page.items(), purge::expire), true);
+                gone += Collections.frequency(outcomes, true);
             }
             cursor = page.cursor();
         } while (cursor != null);

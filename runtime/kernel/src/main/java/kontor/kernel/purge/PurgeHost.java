@@ -3,6 +3,7 @@ package kontor.kernel.purge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kontor.kernel.model.Model;
@@ -28,8 +29,11 @@ public interface PurgeHost {
     /** Changes the periods durably. The change may be applied more than once. */
     void changePeriods(UnaryOperator<RetentionPeriods> change);
 
-    /** Does the work for some entities, perhaps in parallel, at a time when no backup is reading the store. */
-    <T> List<T> forEach(List<String> ids, Function<String, T> work);
+    /**
+     * Does the work for some entities, perhaps in parallel, at a time when no backup is reading the store.
+     * Returns no results if it is no longer wanted by then.
+     */
+    <T> List<T> forEach(List<String> ids, BooleanSupplier isWanted, Function<String, T> work);
 
     RunHost.EntityAnswer ask(RunHost.EntityRequest request);
 

@@ -128,10 +128,14 @@ final class Passes {
 
     /** Leaves an admitted run only its turn. Its route is then not current, so it passes its limits again before it executes. */
     void returnLimits(Pass pass, Instant now, Out out) {
+        keepOnlyTurn(pass, Status.ADMITTED, now, out);
+        admitted.remove(pass.run());
+    }
+
+    private void keepOnlyTurn(Pass pass, Status next, Instant now, Out out) {
         var kept = pass.route().stream().filter(stage -> stage.gate().isTurn()).toList();
         passes.release(pass, kept, false, now, out);
-        passes.save(pass.holding(kept, Status.ADMITTED), out);
-        admitted.remove(pass.run());
+        passes.save(pass.holding(kept, next), out);
     }
 
     /** Takes the permits of shared limits from a run that a pause has stopped, and returns whether it had any. */
@@ -220,8 +224,15 @@ final class Passes {
 
     /** Releases the permits of a run that waits for its branches. */
     void waitsForBranches(Pass pass, Instant now, Out out) {
-        if (pass.status() == Status.EXECUTING) {
+        if (pass.status() == Status.EXECUTING || pass.status() == Status.RETRYING) {
             rest(pass, Status.SUSPENDED, now, out);
+        }
+    }
+
+    /** Takes the permits of shared limits from a run whose branches a pause holds. It keeps its turn, as before a retry. */
+    void waitsForPausedBranches(Pass pass, Instant now, Out out) {
+        if (pass.status() == Status.EXECUTING && context.isPaused(pass.rule()) && sharesLimits(pass)) {
+            keepOnlyTurn(pass, Status.RETRYING, now, out);
         }
     }
 
@@ -262,9 +273,7 @@ final class Passes {
 
     private void rest(Pass pass, Status resting, Instant now, Out out) {
         if (keepsTurn(pass, resting)) {
-            var turn = List.of(pass.route().getFirst());
-            passes.release(pass, turn, false, now, out);
-            passes.save(pass.holding(turn, resting), out);
+            keepOnlyTurn(pass, resting, now, out);
         } else {
             releaseAll(pass, now, out);
         }

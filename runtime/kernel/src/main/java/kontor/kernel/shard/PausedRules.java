@@ -13,6 +13,9 @@ import kontor.kernel.webhook.SubscriptionRules;
 public final class PausedRules {
     private static final Set<String> RUNNING = Set.of(WriteRule.NAME, SubscriptionRules.PREFIX + "manage");
 
+    /** Its key is stored nowhere, so a run that stopped halfway could not give it to its caller. */
+    private static final String INDIVISIBLE = "BuiltIn.Keys.generateKey";
+
     private PausedRules() {}
 
     /** Whether a rule can be paused. */
@@ -20,9 +23,10 @@ public final class PausedRules {
         return !RUNNING.contains(rule);
     }
 
-    /** Whether a rule may take no further step, because it is paused or may be. */
+    /** Whether an executing run may take no further step, because its rule is paused or may be. */
     public static boolean stops(KnownPauses known, Model model, String rule) {
-        return (known.isStale() && holds(rule)) || known.rules().holds(model.firstNameOf(rule));
+        return ((known.isStale() && holds(rule)) || known.rules().holds(model.firstNameOf(rule)))
+                && !rule.equals(INDIVISIBLE);
     }
 
     /** Whether a paused node carries out the messages of a type. */

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The runs that a shard has in memory: starts each when it has its permits and its turn, and lets it leave again. */
 final class Runs {
-    private static final Refused PAUSED =
-            new Refused(Code.RULE_PAUSED, "its rule was paused; it continues when the rule is resumed");
+    private static final Refused PAUSED = new Refused(
+            Code.RULE_PAUSED,
+            "its rule was paused, or its node could not read the pauses; it continues when that is over");
 
     private final ShardContext context;
     private final Backlog timers;
@@ -301,10 +302,16 @@ final class Runs {
 
     // Without the mark, a restart would take the run for interrupted, and keep it on the code that is being repaired.
     private void store(LoadedRun loaded, Place place, Out out) {
-        if (queue.isPaused(place) && loaded.start != Start.INTERRUPTED && !loaded.run.awaitsResumption()) {
-            moved(loaded, loaded.run.withError(PAUSED), null, out);
+        if (queue.isPaused(place)) {
+            markHeld(loaded, out);
         }
         queue.store(place);
+    }
+
+    private void markHeld(LoadedRun loaded, Out out) {
+        if (loaded.start != Start.INTERRUPTED && !loaded.run.awaitsResumption()) {
+            moved(loaded, loaded.run.withError(PAUSED), null, out);
+        }
     }
 
     private static boolean isThrottled(@Nullable RuleModel rule) {
@@ -387,13 +394,24 @@ final class Runs {
     void paused(LoadedRun loaded, Instant now, Out out) {
         var place = Objects.requireNonNull(turns.find(loaded.run.id()));
         unload(loaded, now, out);
-        passes.tellParent(loaded, now, out);
         if (passes.givesWayWhilePaused(loaded, now, out)) {
             forget(place.run, out);
             loaded.run = loaded.start == Start.INTERRUPTED ? loaded.run : loaded.run.withError(PAUSED);
             suspendAs(loaded, Input.WAIT, null, out);
         } else {
-            store(loaded, place, out);
+            // Also without a known pause, because a cancellation must know that the run may owe an undo.
+            markHeld(loaded, out);
+            queue.store(place);
+        }
+    }
+
+    /** Frees the shared limits of paused parents. A run that has its permits and no place waits for its branches. */
+    void pauseParents(Instant now, Out out) {
+        for (var pass : table.all()) {
+            if (turns.find(pass.run()) == null) {
+                passes.waitsForPausedBranches(pass, now, out);
+                out.boundary();
+            }
         }
     }
 
@@ -431,6 +449,8 @@ final class Runs {
         batches.left(loaded, now, out);
         if (resting != Status.EXECUTING) {
             passes.left(loaded.run, resting, now, out);
+        } else if (table.of(loaded.run.id()) instanceof Pass pass) {
+            passes.waitsForPausedBranches(pass, now, out);
         }
         if (!loaded.run.state().ended()) {
             passes.tellParent(loaded, now, out);

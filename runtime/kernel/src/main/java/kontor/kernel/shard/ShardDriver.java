@@ -153,9 +153,9 @@ public final class ShardDriver {
 
     /** Follows the pauses of single rules. Resumed runs continue with the next command. */
     @ApiStatus.Internal
-    public void follow(KnownPauses pauses, ResumeRates rates) {
+    public void follow(KnownPauses pauses, ResumeRates rates, Instant now) {
         if (!stopping) {
-            machine.follow(pauses, rates, decided);
+            machine.follow(pauses, rates, now, decided);
         }
     }
 

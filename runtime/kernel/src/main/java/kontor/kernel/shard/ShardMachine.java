@@ -195,6 +195,7 @@ public final class ShardMachine {
         snapshot.delayed().forEach(message -> outbox.recoverDelayed(message, out));
         outbox.resend(out);
         each.recover(snapshot.each(), Moment.of(now), out);
+        runs.pauseParents(now, out);
 
         snapshot.waiting().forEach(waiting -> recover(waiting, timeouts.get(waiting.run()), out));
         ticks.recover(now, out);
@@ -275,7 +276,7 @@ public final class ShardMachine {
     }
 
     /** Follows a change of those pauses. */
-    void follow(KnownPauses known, ResumeRates rates, Out out) {
+    void follow(KnownPauses known, ResumeRates rates, Instant now, Out out) {
         var knownBefore = context.follow(known, rates);
         if (knownBefore.isStale() && !known.isStale()) {
             answers.addDeferred();
@@ -286,6 +287,7 @@ public final class ShardMachine {
             pauses.paused().stream()
                     .filter(rule -> !before.paused().contains(rule))
                     .forEach(rule -> runs.pause(rule, out));
+            runs.pauseParents(now, out);
             if (!pauses.paused().containsAll(before.paused())) {
                 answers.addDeferred();
             }

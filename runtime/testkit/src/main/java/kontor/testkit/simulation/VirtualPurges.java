@@ -3,6 +3,7 @@ package kontor.testkit.simulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kontor.kernel.model.Model;
@@ -34,8 +35,8 @@ public record VirtualPurges(VirtualNode node, Model model, Store store, Retentio
     }
 
     @Override
-    public <T> List<T> forEach(List<String> ids, Function<String, T> work) {
-        return ids.stream().map(work).toList();
+    public <T> List<T> forEach(List<String> ids, BooleanSupplier isWanted, Function<String, T> work) {
+        return isWanted.getAsBoolean() ? ids.stream().map(work).toList() : List.of();
     }
 
     @Override

@@ -361,7 +361,7 @@ final class VirtualShard implements ShardDriver.Host {
         stepping = false;
         int size = Math.clamp(context.chance.batch(inbound.size()), 1, inbound.size());
         var now = moment();
-        driver().follow(context.knownPauses(), context.rates);
+        driver().follow(context.knownPauses(), context.rates, now);
         driver().setPaused(node.isPaused(), now);
         for (int i = 0; i < size; i++) {
             var command = inbound.remove();

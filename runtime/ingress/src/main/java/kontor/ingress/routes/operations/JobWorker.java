@@ -131,7 +131,7 @@ public final class JobWorker implements AutoCloseable {
     private void work(String id) {
         var job = book.change(id, this::claimed);
         var unfinished = new UnfinishedRuns(purges.store(), purges::now);
-        while (job.active() && isMine(job) && closed.getCount() > 0) {
+        while (continuesHere(job)) {
             long began = System.nanoTime();
             var from = job.position();
             var reached = advance(job, unfinished);
@@ -153,6 +153,10 @@ public final class JobWorker implements AutoCloseable {
             return job.ended(now, null);
         }
         return isAvailable(job) ? job.at(job.position(), new RunJob.Lease(owner, now.plus(LEASE))) : job;
+    }
+
+    private boolean continuesHere(RunJob job) {
+        return job.active() && isMine(job) && closed.getCount() > 0;
     }
 
     private boolean isMine(RunJob job) {
@@ -181,7 +185,7 @@ public final class JobWorker implements AutoCloseable {
                     rows == null
                             ? part -> new JobItems(store, branches, clock, job.request(), job.startedAt())
                                     .apply(part, deadline)
-                            : rows::apply);
+                            : part -> rows.apply(part, () -> continuesHere(book.require(job.id()))));
         } catch (KontorException e) {
             // A refusal would only come again.
             if (Code.statusOf(e.code()) >= 500) {
@@ -227,6 +231,9 @@ public final class JobWorker implements AutoCloseable {
                         page.size(),
                         at.offset() + Math.min(MOST_AT_ONCE, job.request().rate())));
         var outcomes = work.apply(part);
+        if (outcomes.isEmpty()) {
+            return at;
+        }
         if (!outcomes.equals(part)) {
             Collections.copy(part, outcomes);
             book.store().putPage(job.id(), at.page(), page);

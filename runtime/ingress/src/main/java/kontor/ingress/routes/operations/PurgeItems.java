@@ -1,6 +1,7 @@
 package kontor.ingress.routes.operations;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import kontor.kernel.job.RunJob;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Store.Page;
@@ -35,10 +36,12 @@ record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean canc
         return new Page<>(page.items().stream().map(RunJob.Item::ofEntity).toList(), page.cursor());
     }
 
-    List<RunJob.Item> apply(List<RunJob.Item> items) {
+    /** Returns no items if the job is no longer wanted when a backup lets it work. */
+    List<RunJob.Item> apply(List<RunJob.Item> items, BooleanSupplier isWanted) {
         return purge.host()
                 .forEach(
                         items.stream().map(RunJob.Item::run).toList(),
+                        isWanted,
                         id -> RunJob.Item.ofEntity(id)
                                 .skippedFor(purge.onRequest(
                                         id, job.startedAt(), job.request().by(), () -> cancelRunsAbout(id))));
