@@ -113,16 +113,15 @@ class IncidentSimulationTest {
         final Rule echoed =
                 on($.Tally.echoed, one -> fanOut("echoed", one)).inOrder().concurrency(5);
         final Rule wondered = on($.Tally.wondered, one -> fanOut("wondered", one))
-                .inOrder()
                 .concurrency(1)
                 .shared("partner");
 
         final Rule regretted = on($.Tally.regretted, _ -> reserve());
         final Rule refused = on($.Tally.refused, _ -> reserve()).concurrency(1).shared("partner");
 
-        // Only the first message has branches, so that the next one could overtake it.
+        // Only every other message has branches, so that the next one could overtake it.
         private static void fanOut(String rule, Tally.Hit hit) {
-            if (hit.number() == 1) {
+            if (hit.number() % 2 == 1) {
                 all(List.of(1, 2), Integer.class, item -> {
                     note("branch", hit);
                     return item;
@@ -269,12 +268,13 @@ class IncidentSimulationTest {
                 life.node.setPausesStale(random.nextInt(3) == 0);
                 life.send(verbs.get(random.nextInt(3)), SUBJECTS.get(random.nextInt(3)));
                 life.node.work(random.nextInt(60));
-                if (random.nextInt(6) == 0) {
-                    life.node.setPaused("Desk.claimed", random.nextBoolean(), null);
+                if (random.nextInt(4) == 0) {
+                    life.send("wondered", "a");
+                    life.node.setPaused(List.of("Desk.claimed", "Desk.wondered"), random.nextBoolean(), null);
                 }
             }
             life.node.setPausesStale(true);
-            life.node.setPaused(List.of("Desk.hit", "Desk.claimed"), true, null);
+            life.node.setPaused(List.of("Desk.hit", "Desk.claimed", "Desk.wondered"), true, null);
             dice.calm();
             life.node.advance(Duration.ofHours(1));
             life.writes.clear();
@@ -287,9 +287,9 @@ class IncidentSimulationTest {
             assertThat(life.writes).allMatch(write -> write.id().startsWith("housed"));
             life.assertDoneInOrder("housed");
 
-            life.node.setPaused(List.of("Desk.hit", "Desk.claimed"), false, null);
+            life.node.setPaused(List.of("Desk.hit", "Desk.claimed", "Desk.wondered"), false, null);
             life.node.advance(Duration.ofHours(1));
-            life.assertDoneInOrder("");
+            verbs.forEach(life::assertDoneInOrder);
             assertThat(life.store.everyRun()).allMatch(run -> run.state() == RunState.COMPLETED && run.error() == null);
         });
     }
@@ -396,6 +396,8 @@ class IncidentSimulationTest {
             life.hold(verb, isStale, true);
             if (crashes) {
                 life.node.crash();
+                life.node.awaitIdle();
+                life.node.crash();
             }
             life.send("housed", "b");
             life.node.advance(Duration.ofMinutes(1));
@@ -405,6 +407,21 @@ class IncidentSimulationTest {
             life.node.advance(Duration.ofMinutes(1));
             life.assertDoneInOrder("");
         }
+    }
+
+    @Test
+    void suchAParentQueuesForTheSharedLimitAgainAfterItsBranches() {
+        var life = new Life(Chance.NONE);
+        life.send("wondered", "a");
+        while (life.writes.isEmpty()) {
+            life.node.work(1);
+        }
+        life.hold("wondered", false, true);
+        life.node.awaitIdle();
+        IntStream.range(0, 20).forEach(i -> life.send("housed", "s" + i));
+        life.hold("wondered", false, false);
+        life.node.advance(Duration.ofMinutes(1));
+        assertThat(life.writes.getLast().id()).isEqualTo("wondereda");
     }
 
     @ParameterizedTest

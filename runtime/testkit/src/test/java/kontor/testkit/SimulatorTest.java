@@ -43,10 +43,11 @@ class SimulatorTest {
     @Test
     @Simulator
     void aNodeThatCannotReadThePausesNowAndThenDoesEverythingOnce() {
-        var seeds = Seeds.first(SEEDS / 10).stream();
-        seeds.parallel()
-                .forEach(seed ->
-                        simulate(seed, new Simulation(MODEL, seed).withPauses().withStalePauses()));
+        var sagas = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
+        Seeds.first(SEEDS / 10).stream().parallel().forEach(seed -> {
+            var simulation = seed % 5 < 2 ? new Simulation(sagas, seed, Sagas.VERBS) : new Simulation(MODEL, seed);
+            simulate(seed, simulation.withPauses().withStalePauses());
+        });
     }
 
     @Test

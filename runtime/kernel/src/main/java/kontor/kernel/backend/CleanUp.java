@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,12 +48,16 @@ public final class CleanUp {
         return run(new Cutoffs(before, Map.of()), () -> true, deleting);
     }
 
-    /** The same for rules with periods of their own. It deletes no further batch once these have changed. */
+    /** The same for rules with periods of their own. Once these have changed, it ends before its next batch and returns 0. */
     public long run(Cutoffs cutoffs, BooleanSupplier areCurrent, Consumer<Collection<PrunePlan.Old>> deleting) {
         var model = newest.get();
         var found = RetentionHolds.find(store, model, cutoffs, holds);
         holds = found.all();
-        return await(store.prune(new Plan(model, cutoffs, areCurrent, found, deleting)));
+        var plan = new Plan(model, cutoffs, areCurrent, found, deleting);
+        return await(store.prune(plan)
+                .exceptionallyCompose(failure -> plan.isOutdated
+                        ? CompletableFuture.completedStage(0L)
+                        : CompletableFuture.failedStage(failure)));
     }
 
     /** Returns the holds of the last pass. */
@@ -69,6 +74,7 @@ public final class CleanUp {
         private final Consumer<Collection<Old>> deleting;
         private final Map<String, Instant> held = new HashMap<>();
         private Pruned recorded = Pruned.NONE;
+        private volatile boolean isOutdated;
 
         Plan(
                 Model model,
@@ -115,9 +121,6 @@ public final class CleanUp {
                 return CompletableFuture.completedStage(List.of());
             }
             return blocking(() -> {
-                if (!areCurrent.getAsBoolean()) {
-                    return List.of();
-                }
                 var free = found.withoutRelatives(candidates.values().stream()
                         .filter(old -> old.accepted().isBefore(cutoff(old.type())) && cutoffs.allow(store, model, old))
                         .toList());
@@ -141,7 +144,13 @@ public final class CleanUp {
 
         private <T> CompletionStage<T> blocking(Supplier<T> work) {
             var start = new CompletableFuture<Boolean>();
-            var result = start.thenApply(_ -> work.get());
+            var result = start.thenApply(_ -> {
+                if (!areCurrent.getAsBoolean()) {
+                    isOutdated = true;
+                    throw new CancellationException("the retention periods have changed");
+                }
+                return work.get();
+            });
             threads.execute(() -> start.complete(true));
             return result;
         }

@@ -40,7 +40,7 @@ public record Pass(
         EXECUTING,
         /** It sleeps or waits, and has kept its turn. */
         SUSPENDED,
-        /** It waits for its next attempt or for paused branches, and has kept its turn. */
+        /** It pauses before its next attempt, and has kept its turn. */
         RETRYING,
         /** It is to end without executing. */
         ENDING,

@@ -79,7 +79,7 @@ final class Passes {
     boolean admits(LoadedRun loaded, boolean isNew, boolean lacksMemory, Instant now, Out out) {
         var pass = passes.of(loaded.run.id());
         var rule = context.model().rule(loaded.run.rule());
-        var status = pass == null ? Status.SUSPENDED : pass.status();
+        var status = pass == null || lacksSharedPermits(pass, rule) ? Status.SUSPENDED : pass.status();
         if (status == Status.EXECUTING || status == Status.QUEUED || status == Status.ENDING) {
             return status == Status.EXECUTING && !givesWayWhilePaused(loaded, now, out);
         }
@@ -224,16 +224,32 @@ final class Passes {
 
     /** Releases the permits of a run that waits for its branches. */
     void waitsForBranches(Pass pass, Instant now, Out out) {
-        if (pass.status() == Status.EXECUTING || pass.status() == Status.RETRYING) {
+        if (pass.status() == Status.EXECUTING) {
             rest(pass, Status.SUSPENDED, now, out);
         }
     }
 
-    /** Takes the permits of shared limits from a run whose branches a pause holds. It keeps its turn, as before a retry. */
+    /** Takes the permits of shared limits from a run whose branches a pause holds. It keeps its turn. */
     void waitsForPausedBranches(Pass pass, Instant now, Out out) {
-        if (pass.status() == Status.EXECUTING && context.isPaused(pass.rule()) && sharesLimits(pass)) {
-            keepOnlyTurn(pass, Status.RETRYING, now, out);
+        if (pass.status() == Status.EXECUTING
+                && context.isPaused(pass.rule())
+                && sharesLimits(pass)
+                && holdsLimits(pass)) {
+            keepOnlyTurn(pass, Status.EXECUTING, now, out);
         }
+    }
+
+    private static boolean holdsLimits(Pass pass) {
+        return pass.route().stream().anyMatch(stage -> !stage.gate().isTurn());
+    }
+
+    /** Whether a run has lost its permits in that way, and has to queue for them again. */
+    private boolean lacksSharedPermits(Pass pass, @Nullable RuleModel rule) {
+        return pass.status() == Status.EXECUTING
+                && rule != null
+                && rule.flow().limitsConcurrency()
+                && sharesLimits(pass)
+                && !holdsLimits(pass);
     }
 
     /** Whether a run has to give up its permits while it waits for an answer. If so, it keeps its turn for a while. */

@@ -3,7 +3,6 @@ package kontor.node.restore;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -16,6 +15,7 @@ import kontor.sdk.spi.Code;
 import kontor.store.journal.JournalStore;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.DocumentVersions;
+import kontor.store.spi.DocumentVersions.Version;
 import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +39,12 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private final PlainJournal journal;
     private final AbandonedList list;
     private final InstantSource clock;
-    private volatile State state = State.NEVER;
+    private volatile Version<State> ofNode = new Version<>(0, State.NEVER);
     private volatile @Nullable Thread follower;
     private volatile StagingCalls calls = StagingCalls.UNLIMITED;
     private volatile Reading last = new Reading(RulePauses.NONE, System.nanoTime());
     private volatile @Nullable Throwable failure;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private volatile long number;
 
     private record Reading(RulePauses rules, long beganNanos) {
         boolean hasExpired() {
@@ -67,7 +66,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
         if (startsPaused) {
             pause.pause(Cause.START);
         }
-        if (pause.state.paused()) {
+        if (pause.state().paused()) {
             LOG.warn(
                     "{} the node is paused: no rule, schedule or delivery runs until ./kontor resume",
                     Code.NODE_PAUSED);
@@ -84,7 +83,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
 
     @Override
     public State state() {
-        return state;
+        return ofNode.value();
     }
 
     /** Switches external calls off. Call it before the shards start. */
@@ -158,35 +157,39 @@ public final class StoredPause implements NodePause, AutoCloseable {
         return list.read(after, limit);
     }
 
-    private synchronized State change(State next) {
-        read();
-        while (changes(next)) {
-            long following = number + 1;
-            if (versions().tryWrite(following, next)) {
-                number = following;
-                state = next;
-                break;
-            }
+    private State change(State next) {
+        while (true) {
             read();
+            var before = ofNode;
+            if (!changes(before.value(), next)) {
+                return before.value();
+            }
+            if (versions().tryWrite(before.number() + 1, next)) {
+                adopt(new Version<>(before.number() + 1, next));
+                return next;
+            }
         }
-        return state;
     }
 
     // A paused start on a restored store keeps the restore as the cause.
-    private boolean changes(State next) {
+    private static boolean changes(State state, State next) {
         return state.paused() != next.paused() || next.cause() == Cause.RESTORE;
     }
 
     private void read() {
         long began = System.nanoTime();
-        adopt(new Reading(storedRules().read(), began), versions().newerThan(number));
+        var rules = storedRules().read();
+        versions().newerThan(ofNode.number()).ifPresent(this::adopt);
+        adopt(new Reading(rules, began));
     }
 
-    private synchronized void adopt(Reading reading, Optional<DocumentVersions.Version<State>> version) {
-        version.filter(later -> later.number() > number).ifPresent(later -> {
-            state = later.value();
-            number = later.number();
-        });
+    private synchronized void adopt(Version<State> version) {
+        if (version.number() > ofNode.number()) {
+            ofNode = version;
+        }
+    }
+
+    private synchronized void adopt(Reading reading) {
         if (reading.beganNanos() - last.beganNanos() >= 0) {
             last = reading;
             failure = null;
@@ -220,7 +223,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     private void refresh() {
-        var before = state;
+        var before = state();
         try {
             read();
         } catch (RuntimeException e) {
@@ -230,8 +233,8 @@ public final class StoredPause implements NodePause, AutoCloseable {
         if (!last.hasExpired() && hasWarned.getAndSet(false)) {
             LOG.info("the pauses are read again, and this node's runs continue");
         }
-        if (state.paused() != before.paused()) {
-            LOG.info(state.paused() ? "another node has paused the cluster" : "the cluster is resumed");
+        if (state().paused() != before.paused()) {
+            LOG.info(state().paused() ? "another node has paused the cluster" : "the cluster is resumed");
         }
     }
 
