@@ -207,6 +207,18 @@ final class PekkoRunHost implements RunHost {
         }
     }
 
+    // In an outage of the store, that wait can outlast the request for a pause.
+    private void beforeCall() {
+        awaitDurable();
+        if (isHeld()) {
+            throw new CallHeld();
+        }
+    }
+
+    private boolean isHeld() {
+        return PausedRules.stops(node.pause().known(), model, ticket.run().rule());
+    }
+
     @Override
     public Instant clock() {
         return node.clock().instant();
@@ -252,7 +264,7 @@ final class PekkoRunHost implements RunHost {
             runs.forget(execution.run, execution.token);
             abandon();
         }
-        if (PausedRules.stops(node.pause().known(), model, ticket.run().rule())) {
+        if (isHeld()) {
             suspend(progress, new Suspension.Paused());
         }
         followDeployment(progress);
@@ -424,7 +436,7 @@ final class PekkoRunHost implements RunHost {
         if (refusal != null) {
             throw new KontorException(Code.CALL_IN_STAGING, refusal);
         }
-        awaitDurable();
+        beforeCall();
         var call = runs.registerCall(execution.run);
         // The attempt may have ended before its call was registered.
         if (execution.over) {
@@ -444,7 +456,7 @@ final class PekkoRunHost implements RunHost {
         if (refusal != null) {
             return new OwnCode.Ending.Faulty(Code.CALL_IN_STAGING.id(), refusal);
         }
-        awaitDurable();
+        beforeCall();
         var body = new BodyThread(code, runs.registerCall(execution.run));
         execution.body = body;
         // The attempt may have ended before its body was registered.

@@ -196,7 +196,8 @@ class FlowSimulationTest {
             checkEnd();
         }
 
-        // A pause is longer than a throttle's period. It begins with a start, so that no attempt is under way.
+        // A pause is longer than a throttle's period. That of a node begins with a start, so that no attempt is under
+        // way.
         private void togglePause() {
             node.advance(paused ? PERIOD.multipliedBy(3) : Duration.ZERO);
             paused = !paused;
@@ -204,7 +205,7 @@ class FlowSimulationTest {
             node.setPaused(paused && kind == 0);
             node.setPausesStale(paused && kind == 1);
             node.setPaused(MODEL.rules().stream().map(RuleModel::name).toList(), paused && kind == 2, null);
-            if (paused) {
+            if (paused && (kind == 0 || random.nextBoolean())) {
                 node.crash();
             }
         }

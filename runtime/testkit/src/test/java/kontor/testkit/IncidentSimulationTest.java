@@ -8,6 +8,7 @@ import static kontor.sdk.Do.first;
 import static kontor.sdk.Do.next;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.sleep;
+import static kontor.sdk.Do.step;
 import static kontor.sdk.Do.undo;
 import static kontor.testkit.Playthrough.join;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,6 +54,7 @@ import kontor.sdk.Business;
 import kontor.sdk.KontorException;
 import kontor.sdk.Retry;
 import kontor.sdk.Rule;
+import kontor.sdk.spi.Run;
 import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import kontor.testkit.memory.MemoryStore;
@@ -63,6 +65,7 @@ import kontor.testkit.virtual.VirtualNode;
 import kontor.testkit.virtual.Witness;
 import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +119,13 @@ class IncidentSimulationTest {
                 .concurrency(1)
                 .shared("partner");
 
+        final Rule attempted = on($.Tally.attempted, one -> {
+            Run.current().call("partner", "book", one, Tally.Hit.class);
+            undo(() -> Run.current().call("partner", "cancel", one, Tally.Hit.class));
+            step("confirm", String.class, key -> key);
+            sleep(days(9));
+        });
+
         final Rule regretted = on($.Tally.regretted, _ -> reserve());
         final Rule refused = on($.Tally.refused, _ -> reserve()).concurrency(1).shared("partner");
 
@@ -147,6 +157,7 @@ class IncidentSimulationTest {
         final MemoryStore store = new MemoryStore(MODEL, Simulation.SHAPE.shards());
         final Map<String, List<Long>> sent = new TreeMap<>();
         final List<Stored> writes = new ArrayList<>();
+        final List<String> calls = new ArrayList<>();
         final VirtualNode node;
         long number;
 
@@ -167,6 +178,11 @@ class IncidentSimulationTest {
                             .add(message.data().path("number").asLong());
                 }
             }
+        }
+
+        @Override
+        public void called(Call call, @Nullable JsonNode answer, Instant at) {
+            calls.add(call.operation());
         }
 
         void send(String verb, String subject) {
@@ -445,6 +461,38 @@ class IncidentSimulationTest {
                     .as("after %d steps", steps)
                     .isZero();
             assertThat(life.store.everyRun().getFirst().state()).isEqualTo(RunState.CANCELLED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "true,false", "false,true"})
+    void aCallThatWaitsForTheLogWhenThePauseComesIsNeitherMadeNorLeftInDoubt(boolean isStale, boolean cancels) {
+        boolean isAsleep = false;
+        for (int steps = 0; !isAsleep; steps++) {
+            var life = new Life(Chance.NONE);
+            life.node.awaitIdle();
+            life.send("attempted", "a");
+            life.node.work(steps);
+            isAsleep = life.node.isIdle();
+            var made = new ArrayList<>(life.calls);
+            life.hold("attempted", isStale, true);
+            life.node.advance(days(1));
+            life.node.crash();
+            life.node.awaitIdle();
+            var run = life.store.everyRun().getFirst().id();
+            if (cancels) {
+                life.node.operate(run, Operation.UNDO);
+                life.node.awaitIdle();
+            }
+            assertThat(life.calls).as("after %d steps", steps).isEqualTo(made);
+
+            life.hold("attempted", isStale, false);
+            life.node.advance(days(1));
+            if (!made.isEmpty()) {
+                made.add("cancel");
+            }
+            assertThat(life.calls).isEqualTo(cancels ? made : List.of("book", "confirm"));
+            assertThat(join(life.store.run(run)).orElseThrow().steps()).allMatch(step -> step.attempts() <= 1);
         }
     }
 

@@ -4,9 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import kontor.kernel.entity.TransactionPart;
-import kontor.kernel.message.Outcome.Done;
 import kontor.kernel.message.Outcome.Refused;
-import kontor.kernel.model.Json;
 import kontor.sdk.spi.Code;
 
 /**
@@ -24,7 +22,7 @@ public final class Rereading {
                 break;
             }
             if (!StepKind.DISCARDED.is(step)) {
-                forgotten.add(forgotten(step, now));
+                forgotten.add(StepKind.discarded(step, now));
             }
             // It may have had its effect, so the reads that led to it stay, and with them its place and key.
             if (step.hasGivenUp()) {
@@ -48,18 +46,5 @@ public final class Rereading {
                 && step.request().isArray()
                 && TransactionPart.in(step.request()).stream()
                         .allMatch(part -> part.kind() == TransactionPart.Kind.REQUIRE);
-    }
-
-    private static StepRecord forgotten(StepRecord step, Instant now) {
-        return new StepRecord(
-                step.index(),
-                StepKind.DISCARDED.word(),
-                step.kind() + " " + step.target(),
-                "",
-                Json.object(),
-                new Done(Json.of(null)),
-                step.startedAt(),
-                now,
-                step.attempts());
     }
 }

@@ -156,6 +156,16 @@ public interface RunHost {
         return false;
     }
 
+    /** Thrown instead of a call to a connector or to own code, if a pause has come while the run waited for the log. */
+    @ApiStatus.Internal
+    final class CallHeld extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public CallHeld() {
+            super("the call was not made, because its rule is paused", null, false, false);
+        }
+    }
+
     /**
      * Calls a connector, once the shard's log is durable. Refusals are thrown as {@link kontor.sdk.KontorException};
      * any other exception means retry later.

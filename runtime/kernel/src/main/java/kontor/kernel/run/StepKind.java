@@ -1,12 +1,14 @@
 package kontor.kernel.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kontor.kernel.entity.TransactionPart;
 import kontor.kernel.message.Ids;
+import kontor.kernel.message.Outcome;
 import kontor.kernel.model.Json;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -87,7 +89,7 @@ public enum StepKind {
     UNDOING("undoing", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
     /** The marker once they are done. */
     UNDONE("undone", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET),
-    /** Stands in for a step that a manual retry repeats. A replay ignores it. */
+    /** Stands in for a step that a manual retry repeats, or that a pause has held before its call. A replay ignores it. */
     DISCARDED("forgotten", Request.VALUE, Answer.VALUE, Repeated.ALWAYS, Shown.AS_TARGET),
     /** A step that a later release has recorded. It gets the most cautious answers. */
     UNKNOWN("", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_TARGET);
@@ -265,5 +267,20 @@ public enum StepKind {
     @Override
     public String toString() {
         return word;
+    }
+
+    /** Returns the record that replaces a step, so that a replay takes it anew. */
+    @ApiStatus.Internal
+    public static StepRecord discarded(StepRecord step, Instant now) {
+        return new StepRecord(
+                step.index(),
+                DISCARDED.word(),
+                step.kind() + " " + step.target(),
+                "",
+                Json.object(),
+                new Outcome.Done(Json.of(null)),
+                step.startedAt(),
+                now,
+                step.attempts());
     }
 }

@@ -116,7 +116,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
                     "{} this node has not read the pauses for {} seconds, and holds its runs until it has; check its connection to the store: {}",
                     Code.PAUSES_STALE,
                     LEASE.toSeconds(),
-                    Objects.toString(failure, "the store is slow, or this process was stalled"));
+                    Objects.toString(failure, "the store is slow or unreachable, or this process was stalled"));
         }
         return new KnownPauses(reading.rules(), isStale);
     }
@@ -177,10 +177,9 @@ public final class StoredPause implements NodePause, AutoCloseable {
     }
 
     private void read() {
-        long began = System.nanoTime();
-        var rules = storedRules().read();
         versions().newerThan(ofNode.number()).ifPresent(this::adopt);
-        adopt(new Reading(rules, began));
+        long began = System.nanoTime();
+        adopt(new Reading(storedRules().read(), began));
     }
 
     private synchronized void adopt(Version<State> version) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import kontor.kernel.message.Outcome;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.run.AttemptTimeout;
@@ -37,6 +38,9 @@ final class RunThread {
     final Duration limit;
 
     final Map<Integer, Outcome> replies = new HashMap<>();
+    /** Whether a pause forbids its next step or call. */
+    final BooleanSupplier isHeld;
+
     boolean cancelled;
     boolean stopping;
 
@@ -59,7 +63,8 @@ final class RunThread {
     private @Nullable Request ask;
     private @Nullable Object answer;
 
-    RunThread(String run, long token, @Nullable Duration timeout, Outside outside) {
+    RunThread(String run, long token, @Nullable Duration timeout, Outside outside, BooleanSupplier isHeld) {
+        this.isHeld = isHeld;
         this.outside = outside;
         this.limit = timeout == null ? BodyWatch.LIMIT : Collections.max(List.of(timeout, SHORTEST_LIMIT));
         this.run = run;

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.message.Outcome;
@@ -38,10 +37,8 @@ final class VirtualHost implements RunHost {
     private final Supplier<Instant> clock;
     private final RunThread thread;
     private final Provisions provisions;
-    private final BooleanSupplier isPaused;
 
     VirtualHost(
-            BooleanSupplier isPaused,
             Model model,
             RetainedModels releases,
             Incarnation incarnation,
@@ -49,7 +46,6 @@ final class VirtualHost implements RunHost {
             RunThread thread,
             Provisions provisions) {
         this.provisions = provisions;
-        this.isPaused = isPaused;
         this.model = model;
         this.releases = releases;
         this.incarnation = incarnation;
@@ -101,7 +97,7 @@ final class VirtualHost implements RunHost {
         if (thread.cancelled) {
             thread.ask(new Request.Cancel(progress));
         }
-        if (isPaused.getAsBoolean()) {
+        if (thread.isHeld.getAsBoolean()) {
             suspend(progress, new Suspension.Paused());
         }
     }
@@ -192,7 +188,11 @@ final class VirtualHost implements RunHost {
 
     @Override
     public OwnCode.Ending execute(OwnCode code) {
-        return (OwnCode.Ending) Objects.requireNonNull(thread.ask(new Request.Own(code)));
+        var answer = thread.ask(new Request.Own(code));
+        if (answer instanceof CallHeld held) {
+            throw held;
+        }
+        return (OwnCode.Ending) Objects.requireNonNull(answer);
     }
 
     @Override

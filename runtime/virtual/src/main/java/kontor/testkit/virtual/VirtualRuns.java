@@ -47,11 +47,15 @@ final class VirtualRuns {
         if (rule == null) {
             throw new IllegalStateException("a run of an unknown rule was started: " + ticket.run());
         }
-        var thread = new RunThread(ticket.run().id(), token, rule.options().timeout(), context.outside.of(ticket));
+        var thread = new RunThread(
+                ticket.run().id(),
+                token,
+                rule.options().timeout(),
+                context.outside.of(ticket),
+                () -> PausedRules.stops(
+                        context.knownPauses(), context.model, ticket.run().rule()));
         threads.put(thread.run, thread);
         var host = new VirtualHost(
-                () -> PausedRules.stops(
-                        context.knownPauses(), context.model, ticket.run().rule()),
                 context.model,
                 context.releases,
                 shard.incarnation(),
@@ -180,6 +184,18 @@ final class VirtualRuns {
         });
     }
 
+    private void unlessHeld(RunThread thread, Runnable call) {
+        whenDurable(
+                thread,
+                () -> shard.task(() -> {
+                    if (thread.isHeld.getAsBoolean()) {
+                        scheduleResume(thread, new RunHost.CallHeld());
+                    } else {
+                        call.run();
+                    }
+                }));
+    }
+
     private void carryOut(RunThread thread, Request ask) {
         var run = thread.run;
         switch (ask) {
@@ -209,9 +225,8 @@ final class VirtualRuns {
                 shard.tell(new ShardCommand.Transact(run, thread.token, progress, move));
             case Request.Nonce _ -> scheduleResume(thread, ++context.nonces);
             case Request.Query _ -> throw new IllegalStateException("a query is answered where the body is resumed");
-            case Request.Call(var call, var attempt) ->
-                whenDurable(thread, () -> shard.task(() -> call(thread, call, attempt)));
-            case Request.Own(var code) -> whenDurable(thread, () -> shard.task(() -> execute(thread, code)));
+            case Request.Call(var call, var attempt) -> unlessHeld(thread, () -> call(thread, call, attempt));
+            case Request.Own(var code) -> unlessHeld(thread, () -> execute(thread, code));
             case Request.Died(var cause) -> throw new IllegalStateException("the body of run " + run + " died", cause);
         }
     }

@@ -81,6 +81,7 @@ public final class RunJournal {
     private Lineup lineup = Lineup.FIRST;
     private Verdict.@Nullable Again repeatedCall;
 
+    private @Nullable StepRecord lastOpened;
     private boolean observed;
     private boolean isCollecting;
     private long unrecordedBytes;
@@ -592,7 +593,8 @@ public final class RunJournal {
 
     /** Adds the current step as under way, with notes in its request. */
     public void addOpen(JsonNode noted, Instant startedAt, int attempts) {
-        add(StepRecord.open(index, kind.word(), target, hash, shown(noted), startedAt, attempts));
+        lastOpened = StepRecord.open(index, kind.word(), target, hash, shown(noted), startedAt, attempts);
+        add(lastOpened);
     }
 
     /** Adds the current step with a value that was known as soon as the step began. */
@@ -693,6 +695,15 @@ public final class RunJournal {
     }
 
     // --- the end of the attempt
+
+    /** Suspends the run before the current step's call, and takes back the record of that attempt, which leaves no doubt. Never returns. */
+    public IllegalStateException holdBeforeCall() {
+        if (lastOpened != null && lastOpened.index() == index) {
+            unrecordedSteps.add(recorded.getOrDefault(index, StepKind.discarded(lastOpened, host.clock())));
+        }
+        suspend(new Suspension.Paused());
+        return new IllegalStateException("a held run continued");
+    }
 
     /** Gives up the thread. Never returns. */
     void suspend(Suspension reason) {

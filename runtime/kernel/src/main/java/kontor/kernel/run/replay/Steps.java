@@ -518,6 +518,8 @@ public final class Steps {
                 journal.finish(new End.Threw(e.code(), String.valueOf(e.getMessage())));
             }
             return new Refused(e.code(), String.valueOf(e.getMessage()));
+        } catch (RunHost.CallHeld e) {
+            throw journal.holdBeforeCall();
         } catch (Connector.NotYet e) {
             journal.finish(new End.Postponed(Code.CALL_POSTPONED.id(), String.valueOf(e.getMessage()), e.pause()));
             throw new IllegalStateException("a finished run continued");

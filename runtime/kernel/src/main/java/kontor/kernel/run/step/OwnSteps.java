@@ -181,7 +181,7 @@ public final class OwnSteps {
                 tried.began());
         // An attempt that is not counted as a failure was cut off, or has ended in doubt.
         code.doubt().set(step.kind() == StepKind.SQL && (replaced != null || tried.attempts() > tried.failures() + 1));
-        return switch (journal.secrets().struck(host.execute(code))) {
+        return switch (journal.secrets().struck(execute(code))) {
             case Ending.Returned(var value) -> returned(step, value, tried, before != null || replaced != null);
             case Ending.Refused(var reason) -> recorded(new Refused(Code.REFUSED_BY_RULE, reason), tried);
             case Ending.Failed(var error, var detail, var trace)
@@ -190,6 +190,14 @@ public final class OwnSteps {
             case Ending.Faulty faulty ->
                 throw end(new End.Stopped(faulty.code(), faulty.detail(), orHere(faulty.stackTrace())));
         };
+    }
+
+    private Ending execute(OwnCode code) {
+        try {
+            return host.execute(code);
+        } catch (RunHost.CallHeld e) {
+            throw journal.holdBeforeCall();
+        }
     }
 
     private Outcome returned(OwnStep step, JsonNode value, Tried tried, boolean isRetry) {
