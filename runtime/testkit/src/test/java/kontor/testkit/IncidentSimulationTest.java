@@ -126,6 +126,13 @@ class IncidentSimulationTest {
             sleep(days(9));
         });
 
+        final Rule postponed = on($.Tally.postponed, one -> {
+                    step("announce", String.class, key -> key);
+                    db.get($.Tally, "hitfix");
+                    note("postponed", one);
+                })
+                .retry(Retry.never());
+
         final Rule regretted = on($.Tally.regretted, _ -> reserve());
         final Rule refused = on($.Tally.refused, _ -> reserve()).concurrency(1).shared("partner");
 
@@ -358,6 +365,32 @@ class IncidentSimulationTest {
         life.node.awaitIdle();
 
         life.assertDoneInOrder("raced");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRunWhoseFirstCallWasHeldHasNotBegun(boolean isStale) {
+        for (int steps = 0; ; steps++) {
+            var life = new Life(Chance.NONE);
+            life.send("postponed", "a");
+            life.node.advance(Duration.ofSeconds(1));
+            var failed = life.store.everyRun().getFirst().id();
+            life.send("hit", "fix");
+            life.node.awaitIdle();
+            life.calls.clear();
+            life.send("postponed", "a");
+            life.node.work(steps);
+            if (!life.calls.isEmpty()) {
+                return;
+            }
+            life.hold("postponed", isStale, true);
+            life.node.awaitIdle();
+            life.node.operate(failed, Operation.RETRY);
+            life.node.awaitIdle();
+            life.hold("postponed", isStale, false);
+            life.node.awaitIdle();
+            life.assertDoneInOrder("postponed");
+        }
     }
 
     @Test

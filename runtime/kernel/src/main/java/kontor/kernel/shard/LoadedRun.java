@@ -116,6 +116,11 @@ final class LoadedRun {
         open.remove(step);
     }
 
+    /** Whether it has certainly taken no step, so that another run may go before it. */
+    boolean isUntouched() {
+        return start != Start.INTERRUPTED && (last < 0 || (last == 0 && lastKind == StepKind.DISCARDED));
+    }
+
     boolean isOpen(int step) {
         return open.contains(step);
     }

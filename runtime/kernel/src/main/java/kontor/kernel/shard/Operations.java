@@ -14,6 +14,7 @@ import kontor.kernel.run.OperationRecord;
 import kontor.kernel.run.Rereading;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -214,8 +215,11 @@ final class Operations {
         var rule = context.model().rule(run.rule());
         if (rule != null) {
             var page = EachPage.in(active.message());
-            int last =
-                    active.steps().stream().mapToInt(StepRecord::index).max().orElse(page == null ? -1 : page.step());
+            int last = active.steps().stream()
+                    .filter(step -> !StepKind.DISCARDED.is(step))
+                    .mapToInt(StepRecord::index)
+                    .max()
+                    .orElse(page == null ? -1 : page.step());
             run = run.following(
                     run.release().movedTo(context.model().release(), now.date()).forcing(last + 1), rule.fingerprint());
         }

@@ -247,7 +247,7 @@ final class Passes {
     private boolean lacksSharedPermits(Pass pass, @Nullable RuleModel rule) {
         return pass.status() == Status.EXECUTING
                 && rule != null
-                && rule.flow().limitsConcurrency()
+                && rule.flow().limits().stream().anyMatch(limit -> limit.period() == null)
                 && sharesLimits(pass)
                 && !holdsLimits(pass);
     }

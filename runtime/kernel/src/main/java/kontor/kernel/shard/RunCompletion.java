@@ -23,6 +23,7 @@ import kontor.kernel.run.RunHost;
 import kontor.kernel.run.RunHost.End;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Undo;
 import kontor.kernel.shard.RunLifecycle.Input;
 import kontor.kernel.shard.ShardSnapshot.ActiveRun;
@@ -273,7 +274,7 @@ final class RunCompletion {
             }
         } else if (rule != null
                 && PendingMessages.isRefusal(run.error())
-                && active.steps().isEmpty()) {
+                && active.steps().stream().allMatch(StepKind.DISCARDED::is)) {
             var listener = Listener.of(context.model(), rule, message, context.guard());
             error = listener.error();
             if (listener.starts() && error == null) {

@@ -138,7 +138,7 @@ final class Runs {
     RunRecord marked(RunRecord stored, RunRecord run, Instant now) {
         var rule = context.model().ruleOf(run);
         if (stored.state().ended()
-                && context.isPaused(run.rule())
+                && context.mayBePaused(run.rule())
                 && takesTurns(run, rule)
                 && !passes.controls(run, rule)) {
             return run.until(RunState.RUNNING, goesAhead(run) ? null : run.startedAt());
@@ -276,7 +276,7 @@ final class Runs {
         place.need = need(loaded, rule, before.isQueued() && place.need == Need.MEMORY_AND_PACE);
         place.bytes = loaded.bytes();
         place.start = loaded.start;
-        place.isUntouched = loaded.steps.isEmpty() && loaded.start != Start.INTERRUPTED;
+        place.isUntouched = loaded.isUntouched();
         place.isPastGates |= table.has(place.run);
         place.due = pastRate.remove(place.run) ? Instant.MAX : place.due.isAfter(loaded.due) ? place.due : loaded.due;
         var hasTurn = place.hasTurn();
@@ -401,6 +401,7 @@ final class Runs {
         } else {
             // Also without a known pause, because a cancellation must know that the run may owe an undo.
             markHeld(loaded, out);
+            place.isUntouched = loaded.isUntouched();
             queue.store(place);
         }
     }

@@ -78,6 +78,10 @@ final class ShardContext {
         return pauses.rules().holds(model.firstNameOf(rule));
     }
 
+    boolean mayBePaused(String rule) {
+        return (pauses.isStale() && PausedRules.holds(rule)) || isPaused(rule);
+    }
+
     Duration pausedSince(String rule, Instant start) {
         return pauses.rules().of(model.firstNameOf(rule)) instanceof RulePauses.Pause pause
                 ? pause.lengthSince(start)

@@ -3,6 +3,7 @@ package kontor.kernel.run.step;
 import kontor.kernel.message.Message;
 import kontor.kernel.message.PendingMessages;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.Ticket;
 import kontor.kernel.run.replay.Steps;
 import kontor.sdk.spi.Code;
@@ -16,7 +17,7 @@ public final class WaitingInput {
         var run = ticket.run();
         if ((PendingMessages.isRefusal(run.error())
                         || (isOnTrial && run.error() == null && !run.state().ended()))
-                && ticket.steps().isEmpty()
+                && ticket.steps().stream().allMatch(StepKind.DISCARDED::is)
                 && run.row() == null) {
             require(ticket, steps, steps.message());
         }
