@@ -332,6 +332,7 @@ class IncidentSimulationTest {
             life.node.advance(days(1));
             stoppedAfter.add(life.writes.size());
             assertThat(stoppedAfter.last()).isLessThanOrEqualTo(2);
+            assertThat(life.store.everyRun()).allMatch(run -> run.state().ended() || run.awaitsResumption());
 
             life.node.setPausesStale(false);
             life.node.awaitIdle();

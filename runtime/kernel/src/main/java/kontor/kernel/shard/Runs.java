@@ -302,7 +302,7 @@ final class Runs {
 
     // Without the mark, a restart would take the run for interrupted, and keep it on the code that is being repaired.
     private void store(LoadedRun loaded, Place place, Out out) {
-        if (queue.isPaused(place)) {
+        if (queue.isPaused(place) || context.mayBePaused(loaded.run.rule())) {
             markHeld(loaded, out);
         }
         queue.store(place);
