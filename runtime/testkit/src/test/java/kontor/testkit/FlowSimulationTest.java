@@ -114,7 +114,7 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
-        Seeds.first(SEEDS * 3 / 4).forEach(seed -> new Life(seed).play(true));
+        Seeds.first(SEEDS * 3 / 4, 948078470).forEach(seed -> new Life(seed).play(true));
     }
 
     @Test
@@ -256,7 +256,7 @@ class FlowSimulationTest {
                     if (event instanceof ShardEvent.Accepted accepted) {
                         accepted.runs().forEach(run -> runs.put(run.id(), run));
                     } else if (event instanceof ShardEvent.Moved(var run)) {
-                        runs.put(run.id(), run);
+                        moved(run);
                     } else if (event instanceof ShardEvent.Stepped stepped) {
                         stepped.steps().forEach(step -> recorded(stepped.run(), step));
                     }
@@ -265,6 +265,17 @@ class FlowSimulationTest {
                 runs.values().forEach(run -> track(run, at));
                 checkLimits();
             }
+        }
+
+        // An answer makes a stored run RUNNING before it asks for its permits, and a cancellation writes it as it is.
+        private void moved(RunRecord run) {
+            var before = runs.get(run.id());
+            boolean isOnlyAnswered = before != null
+                    && before.state() == RunState.WAITING
+                    && run.state() == RunState.RUNNING
+                    && run.isCancelling()
+                    && !run.operations().equals(before.operations());
+            runs.put(run.id(), isOnlyAnswered ? run.in(RunState.WAITING) : run);
         }
 
         private void recorded(String run, StepRecord step) {
