@@ -36,7 +36,7 @@ class SimulatorTest {
     @Test
     @Simulator
     void aPausedNodeDoesNothingAndAfterwardsEverythingOnce() {
-        var seeds = Seeds.first(SEEDS / 5, 1435390268).stream();
+        var seeds = Seeds.first(SEEDS / 5, 1435390268, 1223515847).stream();
         seeds.parallel().forEach(seed -> simulate(seed, new Simulation(MODEL, seed).withPauses()));
     }
 

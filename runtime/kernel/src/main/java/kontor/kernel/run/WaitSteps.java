@@ -151,7 +151,9 @@ public final class WaitSteps {
                             one.wanted(),
                             one.seen().since(),
                             one.type())));
-            if (found.isPresent() && !Wanted.isLate(found.get(), due, host.clock())) {
+            if (found.isPresent()
+                    && !Wanted.isLate(
+                            found.get(), Wanted.credible(due, one.seen().since()), host.clock())) {
                 return new WaitKey(step, i, cases.size()).outcome(found.get());
             }
         }

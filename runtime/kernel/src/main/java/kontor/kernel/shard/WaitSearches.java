@@ -87,7 +87,7 @@ public final class WaitSearches {
             search.ending = null;
         }
         search.open.add(wait.step());
-        search.until = until == null ? Instant.MAX : until;
+        search.until = Wanted.credible(until, wait.since());
     }
 
     /** Whether a wait was stored before the shard started. */

@@ -123,6 +123,12 @@ public final class Wanted {
                 && !message.accepted().isAfter(now);
     }
 
+    /** Returns the timeout for {@link #isLate}. One that precedes its wait's first stamp comes from a clock that was behind, and proves nothing. */
+    @ApiStatus.Internal
+    public static Instant credible(@Nullable Instant timeout, Instant since) {
+        return timeout == null || Duration.between(timeout, since).compareTo(SKEW) > 0 ? Instant.MAX : timeout;
+    }
+
     /** Like {@link #matches}, ignoring when the message arrived. */
     public static boolean fits(Waiting wait, Message message) {
         return fields(wait).entrySet().stream().allMatch(field -> {
