@@ -148,7 +148,7 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <tink.version>1.24.0</tink.version>
-    <stripe.version>33.3.0</stripe.version>
+    <stripe.version>31.1.0</stripe.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.8.0-alpha</opentelemetry-proto.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>

@@ -4,12 +4,12 @@ import com.stripe.param.checkout.SessionCreateParams;
 import com.stripe.param.checkout.SessionCreateParams.AdaptivePricing;
 import com.stripe.param.checkout.SessionCreateParams.LineItem;
 import com.stripe.param.checkout.SessionCreateParams.LineItem.PriceData;
-import com.stripe.param.checkout.SessionCreateParams.ManagedPayments;
 import com.stripe.param.checkout.SessionCreateParams.Mode;
 import com.stripe.param.checkout.SessionCreateParams.PaymentIntentData;
 import com.stripe.param.checkout.SessionCreateParams.SetupIntentData;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.NewSession;
 import okhttp3.HttpUrl;
@@ -33,7 +33,7 @@ final class SessionRequest {
                 .setCancelUrl(encoded(wanted.page().returnUrl()))
                 .setExpiresAt(expiry(wanted.expires(), now))
                 // Some accounts have this on by default. It makes Stripe the seller, which adds its own tax.
-                .setManagedPayments(ManagedPayments.builder().setEnabled(false).build())
+                .putExtraParam("managed_payments", Map.of("enabled", false))
                 .putAllMetadata(metadata);
         if (wanted.amount() == null) {
             return params.setMode(Mode.SETUP)

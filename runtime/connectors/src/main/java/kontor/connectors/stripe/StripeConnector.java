@@ -3,6 +3,7 @@ package kontor.connectors.stripe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.StripeClient;
 import com.stripe.exception.StripeException;
+import com.stripe.net.LiveStripeResponseGetter;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -77,13 +78,8 @@ public final class StripeConnector implements Connector {
     }
 
     private static Account account(StripeSettings settings) {
-        var url = settings.url();
-        var stripe = StripeClient.builder()
-                .setApiKey(settings.key())
-                .setApiBase(url.endsWith("/") ? url.substring(0, url.length() - 1) : url)
-                .setMaxNetworkRetries(0)
-                .setHttpClient(new StripeHttp(settings.timeout()))
-                .build();
+        var stripe = new StripeClient(
+                new LiveStripeResponseGetter(new ClientOptions(settings), new StripeHttp(settings.timeout())));
         var errors = new StripeErrors(settings.key());
         return new Account(
                 new Payments(stripe, errors),
