@@ -6,7 +6,7 @@
 
   <groupId>kontor</groupId>
   <artifactId>kontor-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Kontor</name>
   <description>Runs businesses written as rules on Apache Pekko.</description>

@@ -30,7 +30,7 @@ x-environment: &environment
   KONTOR_HTTP_KEYS: ${KONTOR_HTTP_KEYS:?set it to name=key, with a key of 16 characters or more}
   # The balancer below. Add one for each proxy that you put in front of it.
   KONTOR_HTTP_PROXIES: "1"
-  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.4.0}
+  KONTOR_APP_VERSION: ${KONTOR_APP_VERSION:-0.5.0}
   KONTOR_STORE: cassandra
   KONTOR_CASSANDRA_CONTACT_POINTS: cassandra:9042
   KONTOR_CASSANDRA_DATACENTER: datacenter1

@@ -35,4 +35,4 @@ resources:
 images:
   - name: kontor-examples
     newName: registry.example.com/kontor-examples
-    newTag: 0.4.0
+    newTag: 0.5.0

@@ -26,7 +26,7 @@ spec:
         app.kubernetes.io/name: kontor
         app.kubernetes.io/component: node
         # Raise it with each release of the business: new shards go to the nodes with the newest version.
-        app-version: "0.4.0"
+        app-version: "0.5.0"
     spec:
       serviceAccountName: kontor
       automountServiceAccountToken: false

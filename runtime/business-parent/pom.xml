@@ -7,7 +7,7 @@
 
   <groupId>kontor</groupId>
   <artifactId>kontor-business</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Kontor business</name>
   <description>Parent of a project that holds a business: language, annotation processor, tests, plugins.</description>
@@ -20,7 +20,7 @@
   </licenses>
 
   <properties>
-    <kontor.version>0.4.0</kontor.version>
+    <kontor.version>0.5.0</kontor.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>

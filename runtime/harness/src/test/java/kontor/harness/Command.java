@@ -9,7 +9,7 @@ import kontor.harness.contender.Sources;
 record Command(int exitCode, String out, String err) {
     static Command run(String... arguments) {
         var sources = new Sources(
-                Path.of("../..").toAbsolutePath().normalize(), System.getProperty("kontor.version", "0.4.0"));
+                Path.of("../..").toAbsolutePath().normalize(), System.getProperty("kontor.version", "0.5.0"));
         var out = new StringWriter();
         var err = new StringWriter();
         int exitCode = Bench.run(sources, new PrintWriter(out), new PrintWriter(err), arguments);
