@@ -132,7 +132,9 @@ class StripeModelsTest {
                     Json.parse(event.getResponse().getBodyAsString()));
         }
 
-        assertThat(models.misfits).isEmpty();
+        // The library is older than this parameter:
+        // https://docs.stripe.com/changelog/dahlia/2026-04-22/managed-payments
+        assertThat(models.misfits).containsExactly("checkout.SessionCreate.managed_payments");
         assertThat(models.operations)
                 .contains(
                         "CustomerCreate",

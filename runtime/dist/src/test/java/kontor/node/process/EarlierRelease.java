@@ -21,13 +21,21 @@ import java.util.stream.Collectors;
  * @param libraries the class path on which its authors compile
  */
 record EarlierRelease(Path jar, List<Path> libraries) {
-    // Its launcher builds the installation before it executes a command.
-    private static final String BUILD = "git -C \"$1\" archive -o \"$PWD/sources.tar\" \"$2\""
-            + " && tar xf sources.tar && KONTOR_BUILD= ./kontor --version";
+    // Its launcher builds the installation before it executes a command. Its stripe-java is not an approved release,
+    // and the approved one
+    // lacks setHttpClient.
+    private static final String BUILD = """
+            set -e
+            git -C "$1" archive -o "$PWD/sources.tar" "$2"
+            tar xf sources.tar
+            sed -i.old 's|<stripe.version>[^<]*|<stripe.version>31.1.0|' pom.xml
+            sed -i.old '/\\.setHttpClient(/d' runtime/connectors/src/main/java/kontor/connectors/stripe/StripeConnector.java
+            KONTOR_BUILD= ./kontor --version
+            """;
 
     /**
      * Returns a release from its jars in {@code runtime/compatibility/released}, with the versions of other libraries that it was released
-     * with. That needs neither a build nor the history of git.
+     * with, except stripe-java. That needs neither a build nor the history of git.
      */
     static EarlierRelease stored(String commit, Path scratch) throws IOException, InterruptedException {
         var released =
