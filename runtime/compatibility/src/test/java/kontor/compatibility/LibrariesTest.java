@@ -29,7 +29,7 @@ class LibrariesTest {
     @Test
     void theLibrariesHaveAllThatEarlierReleasesHad() {
         assertThat(releases)
-                .containsKeys("fae7243", "1aa8919", "cd435e9", "774a409")
+                .containsKeys("fae7243", "1aa8919", "cd435e9", "774a409", "1a1876a")
                 .allSatisfy((name, release) -> assertThat(Breaks.between(release, built))
                         .as("changes that break programs written against %s", name)
                         .isEmpty());

@@ -105,6 +105,9 @@ final class Upgrade {
             assertThat(recorded.lostIn(Answers.of(client))).isEmpty();
             assertFiles(client, recorded.json().get("entities").path("Card/c1").path("state"));
             finishSleepingRuns(client, recorded);
+            if (Lockers.areIn(recorded)) {
+                new Lockers(client, recorded).assertTheyContinue();
+            }
         }
     }
 
@@ -154,13 +157,19 @@ final class Upgrade {
         }
     }
 
-    private static void awaitEnd(NodeClient node, String id) {
+    /** Returns a run once it has ended, or as it is when the patience is over. */
+    static JsonNode ended(NodeClient node, String id) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         var run = node.get(ApiPath.of("runs", id));
         while (!run.hasNonNull("endedAt") && System.nanoTime() < deadline) {
             NodeClient.pause(Duration.ofMillis(20));
             run = node.get(ApiPath.of("runs", id));
         }
+        return run;
+    }
+
+    private static void awaitEnd(NodeClient node, String id) {
+        var run = ended(node, id);
         if (run.get("rule").asText().equals(LOAN)) {
             assertThat(run.path("error").toString()).as("the error of %s", run).contains("the loan is due");
             return;

@@ -57,7 +57,7 @@ class InterfaceIT {
             var releases = files.filter(Files::isDirectory).sorted().toList();
             assertThat(releases)
                     .map(release -> release.getFileName().toString())
-                    .contains("fae7243", "1aa8919", "cd435e9", "774a409");
+                    .contains("fae7243", "1aa8919", "cd435e9", "774a409", "1a1876a");
             return releases;
         }
     }
