@@ -161,7 +161,10 @@ public abstract class BackendStore implements Store {
 
     @Override
     public CompletionStage<Long> prune(PrunePlan plan) {
-        return backend().shardRows().oldMessages(plan).thenCompose(messages -> Pruning.run(messages));
+        return backend()
+                .shardRows()
+                .oldMessages(plan)
+                .thenCompose(messages -> Pruning.run(messages, plan::isWithdrawn));
     }
 
     // --- entities

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,16 +47,12 @@ public final class CleanUp {
         return run(new Cutoffs(before, Map.of()), () -> true, deleting);
     }
 
-    /** The same for rules with periods of their own. Once these have changed, it ends before its next batch and returns 0. */
+    /** The same for rules with periods of their own. Once these have changed, it ends before its next batch. */
     public long run(Cutoffs cutoffs, BooleanSupplier areCurrent, Consumer<Collection<PrunePlan.Old>> deleting) {
         var model = newest.get();
         var found = RetentionHolds.find(store, model, cutoffs, holds);
         holds = found.all();
-        var plan = new Plan(model, cutoffs, areCurrent, found, deleting);
-        return await(store.prune(plan)
-                .exceptionallyCompose(failure -> plan.isOutdated
-                        ? CompletableFuture.completedStage(0L)
-                        : CompletableFuture.failedStage(failure)));
+        return await(store.prune(new Plan(model, cutoffs, areCurrent, found, deleting)));
     }
 
     /** Returns the holds of the last pass. */
@@ -74,7 +69,7 @@ public final class CleanUp {
         private final Consumer<Collection<Old>> deleting;
         private final Map<String, Instant> held = new HashMap<>();
         private Pruned recorded = Pruned.NONE;
-        private volatile boolean isOutdated;
+        private volatile boolean isWithdrawn;
 
         Plan(
                 Model model,
@@ -116,11 +111,10 @@ public final class CleanUp {
 
         @Override
         public <M> CompletionStage<List<M>> approve(Map<M, Old> candidates) {
-            // A release that was deployed during the pass may wait for other types.
-            if (candidates.isEmpty() || !newest.get().release().equals(model.release())) {
+            if (candidates.isEmpty()) {
                 return CompletableFuture.completedStage(List.of());
             }
-            return blocking(() -> {
+            return unlessOutdated(List.of(), () -> {
                 var free = found.withoutRelatives(candidates.values().stream()
                         .filter(old -> old.accepted().isBefore(cutoff(old.type())) && cutoffs.allow(store, model, old))
                         .toList());
@@ -136,20 +130,25 @@ public final class CleanUp {
 
         @Override
         public CompletionStage<Instant> approveAll() {
-            return blocking(() -> {
+            return unlessOutdated(Instant.EPOCH, () -> {
                 record(Map.of(Pruned.ANY, found.oldest().minusNanos(1)));
                 return found.oldest();
             });
         }
 
-        private <T> CompletionStage<T> blocking(Supplier<T> work) {
+        @Override
+        public boolean isWithdrawn() {
+            return isWithdrawn;
+        }
+
+        private <T> CompletionStage<T> unlessOutdated(T nothing, Supplier<T> work) {
             var start = new CompletableFuture<Boolean>();
             var result = start.thenApply(_ -> {
-                if (!areCurrent.getAsBoolean()) {
-                    isOutdated = true;
-                    throw new CancellationException("the retention periods have changed");
+                // A release that was deployed during the pass may wait for other types.
+                if (!newest.get().release().equals(model.release()) || !areCurrent.getAsBoolean()) {
+                    isWithdrawn = true;
                 }
-                return work.get();
+                return isWithdrawn ? nothing : work.get();
             });
             threads.execute(() -> start.complete(true));
             return result;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
@@ -14,6 +15,7 @@ public final class Pruning<M> {
     private static final int BATCH = 500;
 
     private final OldMessages<M> messages;
+    private final BooleanSupplier isWithdrawn;
     private long deleted;
 
     /** The part of a run that decides how long it is retained. */
@@ -24,8 +26,9 @@ public final class Pruning<M> {
         }
     }
 
-    private Pruning(OldMessages<M> messages) {
+    private Pruning(OldMessages<M> messages, BooleanSupplier isWithdrawn) {
         this.messages = messages;
+        this.isWithdrawn = isWithdrawn;
     }
 
     /** Whether a message that was accepted before an instant may go: it waits for no runs, and those that it has are over. */
@@ -34,10 +37,16 @@ public final class Pruning<M> {
                 && runs.stream().allMatch(run -> Retention.isOver(run.state(), run.started(), run.ended(), before));
     }
 
-    /** Makes a pass, and returns the number of deleted messages. */
-    static <M> CompletionStage<Long> run(OldMessages<M> messages) {
-        var pass = new Pruning<>(messages);
-        return Parallel.repeat(pass::batch).thenCompose(_ -> messages.finish()).thenApply(_ -> pass.deleted);
+    /** Makes a pass until its end or its withdrawal, and returns the number of deleted messages. */
+    static <M> CompletionStage<Long> run(OldMessages<M> messages, BooleanSupplier isWithdrawn) {
+        var pass = new Pruning<>(messages, isWithdrawn);
+        return Parallel.repeat(pass::batch).thenCompose(_ -> pass.finish());
+    }
+
+    private CompletionStage<Long> finish() {
+        return isWithdrawn.getAsBoolean()
+                ? CompletableFuture.completedStage(deleted)
+                : messages.finish().thenApply(_ -> deleted);
     }
 
     /** Prunes the next batch, and returns whether another follows. */
@@ -45,7 +54,7 @@ public final class Pruning<M> {
         return messages.next(BATCH)
                 .thenCompose(batch -> delete(batch.candidates()).thenApply(count -> {
                     deleted += count;
-                    return !batch.last();
+                    return !batch.last() && !isWithdrawn.getAsBoolean();
                 }));
     }
 

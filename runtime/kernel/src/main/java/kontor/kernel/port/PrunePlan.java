@@ -32,6 +32,11 @@ public interface PrunePlan {
         return CompletableFuture.completedStage(List.copyOf(candidates.keySet()));
     }
 
+    /** Whether the plan will approve nothing more, so that the pass can end. */
+    default boolean isWithdrawn() {
+        return false;
+    }
+
     /** Returns the time before which a store that offers no candidates may delete messages of all types. */
     default CompletionStage<Instant> approveAll() {
         return CompletableFuture.completedStage(before());

@@ -37,7 +37,7 @@ final class PruningTest {
 
     @Test
     void aPassOfAnyLengthWaitsForEachDeletionAndCountsThemAll() {
-        var pass = Pruning.run(messages).toCompletableFuture();
+        var pass = Pruning.run(messages, () -> false).toCompletableFuture();
         assertThat(messages.batches).isEqualTo(2);
 
         messages.first.complete(1L);
@@ -47,10 +47,19 @@ final class PruningTest {
     }
 
     @Test
+    void aWithdrawnPassEndsAndCountsWhatItHasDeleted() {
+        messages.first.complete(1L);
+
+        assertThat(Pruning.run(messages, () -> messages.batches == 7).toCompletableFuture())
+                .isCompletedWithValue(3L);
+        assertThat(messages.finished).isZero();
+    }
+
+    @Test
     void aFailedDeletionEndsThePass() {
         messages.first.completeExceptionally(new IllegalStateException("no disk"));
 
-        assertThat(Pruning.run(messages).toCompletableFuture()).isCompletedExceptionally();
+        assertThat(Pruning.run(messages, () -> false).toCompletableFuture()).isCompletedExceptionally();
         assertThat(messages.batches).isEqualTo(2);
         assertThat(messages.finished).isZero();
     }
