@@ -269,6 +269,12 @@ public enum StepKind {
         return word;
     }
 
+    /** Returns the steps that a run has taken: all but those that a retry or a pause has discarded. */
+    @ApiStatus.Internal
+    public static List<StepRecord> taken(List<StepRecord> recorded) {
+        return recorded.stream().filter(step -> !DISCARDED.is(step)).toList();
+    }
+
     /** Returns the record that replaces a step, so that a replay takes it anew. */
     @ApiStatus.Internal
     public static StepRecord discarded(StepRecord step, Instant now) {

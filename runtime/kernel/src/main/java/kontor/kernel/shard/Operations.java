@@ -215,8 +215,7 @@ final class Operations {
         var rule = context.model().rule(run.rule());
         if (rule != null) {
             var page = EachPage.in(active.message());
-            int last = active.steps().stream()
-                    .filter(step -> !StepKind.DISCARDED.is(step))
+            int last = StepKind.taken(active.steps()).stream()
                     .mapToInt(StepRecord::index)
                     .max()
                     .orElse(page == null ? -1 : page.step());

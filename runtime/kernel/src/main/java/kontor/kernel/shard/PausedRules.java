@@ -25,8 +25,11 @@ public final class PausedRules {
 
     /** Whether an executing run may take no further step, because its rule is paused or may be. */
     public static boolean stops(KnownPauses known, Model model, String rule) {
-        return ((known.isStale() && holds(rule)) || known.rules().holds(model.firstNameOf(rule)))
-                && !rule.equals(INDIVISIBLE);
+        return mayBePaused(known, model, rule) && !rule.equals(INDIVISIBLE);
+    }
+
+    static boolean mayBePaused(KnownPauses known, Model model, String rule) {
+        return (known.isStale() && holds(rule)) || known.rules().holds(model.firstNameOf(rule));
     }
 
     /** Whether a paused node carries out the messages of a type. */

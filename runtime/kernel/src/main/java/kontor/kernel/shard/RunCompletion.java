@@ -274,7 +274,7 @@ final class RunCompletion {
             }
         } else if (rule != null
                 && PendingMessages.isRefusal(run.error())
-                && active.steps().stream().allMatch(StepKind.DISCARDED::is)) {
+                && StepKind.taken(active.steps()).isEmpty()) {
             var listener = Listener.of(context.model(), rule, message, context.guard());
             error = listener.error();
             if (listener.starts() && error == null) {

@@ -408,6 +408,9 @@ final class Runs {
 
     /** Frees the shared limits of paused parents. A run that has its permits and no place waits for its branches. */
     void pauseParents(Instant now, Out out) {
+        if (!context.hasPausedRules()) {
+            return;
+        }
         for (var pass : table.all()) {
             if (turns.find(pass.run()) == null) {
                 passes.waitsForPausedBranches(pass, now, out);

@@ -66,7 +66,7 @@ final class ShardContext {
 
     /** Whether the runs of a rule must wait until it or the node is resumed, or until the node has read the pauses again. */
     boolean holds(String rule) {
-        return (holdsAll() && PausedRules.holds(rule)) || isPaused(rule);
+        return holdsUntilResumed(rule) || mayBePaused(rule);
     }
 
     /** Whether they wait for an operator. */
@@ -79,7 +79,11 @@ final class ShardContext {
     }
 
     boolean mayBePaused(String rule) {
-        return (pauses.isStale() && PausedRules.holds(rule)) || isPaused(rule);
+        return PausedRules.mayBePaused(pauses, model, rule);
+    }
+
+    boolean hasPausedRules() {
+        return !pauses.rules().paused().isEmpty();
     }
 
     Duration pausedSince(String rule, Instant start) {

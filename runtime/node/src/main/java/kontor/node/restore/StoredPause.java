@@ -33,7 +33,7 @@ public final class StoredPause implements NodePause, AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(5);
     /** Allows for clocks that run at different speeds, and for the duration of a poll. */
     private static final Duration MARGIN = Duration.ofMillis(500);
-    /** Reads overlap, so that neither a slow store nor one dead connection lets the lease expire. */
+    /** Reads overlap, so that one dead connection does not let the lease expire. */
     private static final int MOST_READS = 4;
 
     private final PlainJournal journal;

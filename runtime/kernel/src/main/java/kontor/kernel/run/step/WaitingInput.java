@@ -17,7 +17,7 @@ public final class WaitingInput {
         var run = ticket.run();
         if ((PendingMessages.isRefusal(run.error())
                         || (isOnTrial && run.error() == null && !run.state().ended()))
-                && ticket.steps().stream().allMatch(StepKind.DISCARDED::is)
+                && StepKind.taken(ticket.steps()).isEmpty()
                 && run.row() == null) {
             require(ticket, steps, steps.message());
         }
