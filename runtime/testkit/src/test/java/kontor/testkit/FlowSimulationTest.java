@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kontor.kernel.entity.StepKey;
 import kontor.kernel.message.Admission;
+import kontor.kernel.message.Ids;
 import kontor.kernel.message.Message;
 import kontor.kernel.model.Json;
 import kontor.kernel.model.Model;
@@ -34,6 +36,7 @@ import kontor.kernel.port.Write;
 import kontor.kernel.run.BatchSteps;
 import kontor.kernel.run.RunRecord;
 import kontor.kernel.run.RunState;
+import kontor.kernel.run.StepKind;
 import kontor.kernel.run.StepRecord;
 import kontor.kernel.run.replay.Lineup;
 import kontor.kernel.shard.ShardEvent;
@@ -57,10 +60,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Flow control under the faults of {@link SimulatorTest}, with its seeds. It is judged by the states of runs, not by its own rows. */
+/** Flow control under the faults of {@link SimulatorTest}, with its seeds. It is judged by what runs do, not by its own rows. */
 @Tag("when-testkit-changes")
 class FlowSimulationTest {
     private static final int SEEDS = 25;
+    private static final int MOST_STEPS = 12;
     private static final Duration PERIOD = Duration.ofMinutes(10);
     private static final Model MODEL = RehearsalModel.model(List.of(Gated.class));
     private static final List<Event<Hit>> VERBS = List.of(
@@ -108,7 +112,7 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldAndNothingIsStrandedWhateverHappens() {
-        Seeds.first(SEEDS, 1600063349, 594976403, 534001958).forEach(seed -> new Life(seed).play(false));
+        Seeds.first(SEEDS, 1600063349, 594976403, 534001958, 1221209965).forEach(seed -> new Life(seed).play(false));
     }
 
     @Test
@@ -130,6 +134,9 @@ class FlowSimulationTest {
         private final VirtualNode node;
         private final Map<String, Hit> hits = new HashMap<>();
         private final Map<String, RunRecord> runs = new LinkedHashMap<>();
+        /** The run of each idempotency key that a call may have. */
+        private final Map<String, String> callers = new HashMap<>();
+
         private final Set<String> executing = new HashSet<>();
         private final Set<String> begun = new HashSet<>();
         private final List<Instant> throttledStarts = new ArrayList<>();
@@ -238,6 +245,8 @@ class FlowSimulationTest {
         @Override
         public void called(Call call, @Nullable JsonNode answer, Instant at) {
             assertThat(paused).as("a call while the node is paused").isFalse();
+            acts(runs.get(Objects.requireNonNull(callers.get(call.key()), call::toString)), at);
+            checkLimits();
         }
 
         @Override
@@ -254,31 +263,34 @@ class FlowSimulationTest {
             if (write instanceof ShardRecord record) {
                 for (var event : record.events()) {
                     if (event instanceof ShardEvent.Accepted accepted) {
-                        accepted.runs().forEach(run -> runs.put(run.id(), run));
+                        accepted.runs().forEach(this::accepted);
                     } else if (event instanceof ShardEvent.Moved(var run)) {
                         moved(run);
                     } else if (event instanceof ShardEvent.Stepped stepped) {
-                        stepped.steps().forEach(step -> recorded(stepped.run(), step));
+                        stepped.steps().forEach(step -> recorded(stepped.run(), step, at));
                     }
                 }
-                // Each attempt begins with a call, so some record ends while it executes.
-                runs.values().forEach(run -> track(run, at));
                 checkLimits();
             }
         }
 
-        // An answer makes a stored run RUNNING before it asks for its permits, and a cancellation writes it as it is.
-        private void moved(RunRecord run) {
-            var before = runs.get(run.id());
-            boolean isOnlyAnswered = before != null
-                    && before.state() == RunState.WAITING
-                    && run.state() == RunState.RUNNING
-                    && run.isCancelling()
-                    && !run.operations().equals(before.operations());
-            runs.put(run.id(), isOnlyAnswered ? run.in(RunState.WAITING) : run);
+        private void accepted(RunRecord run) {
+            runs.put(run.id(), run);
+            IntStream.range(0, MOST_STEPS)
+                    .forEach(step -> callers.put(Ids.ofStep(run.id(), step, "partner.ask"), run.id()));
         }
 
-        private void recorded(String run, StepRecord step) {
+        private void moved(RunRecord run) {
+            runs.put(run.id(), run);
+            if (run.state() != RunState.RUNNING) {
+                executing.remove(run.id());
+            }
+        }
+
+        private void recorded(String run, StepRecord step, Instant at) {
+            if (StepKind.ASK.is(step) && step.outcome() == null) {
+                acts(runs.get(run), at);
+            }
             unrecorded.remove(new StepKey(run, step.index(), step.hash()));
             if (Lineup.of(step).repeats()) {
                 for (var member : BatchSteps.membersOf(List.of(step))) {
@@ -290,14 +302,13 @@ class FlowSimulationTest {
             }
         }
 
-        private void track(RunRecord run, Instant at) {
-            if (run.state() != RunState.RUNNING) {
-                executing.remove(run.id());
-            } else if (executing.add(run.id())) {
-                begun.add(run.id());
-                if (run.rule().equals("Gated.throttled")) {
-                    throttledStarts.add(at);
-                }
+        // A stored run is also RUNNING while it waits for its permits, so only what it does shows that it has them.
+        private void acts(RunRecord run, Instant at) {
+            begun.add(run.id());
+            if (run.state() == RunState.RUNNING
+                    && executing.add(run.id())
+                    && run.rule().equals("Gated.throttled")) {
+                throttledStarts.add(at);
             }
         }
 
@@ -333,7 +344,7 @@ class FlowSimulationTest {
             assertThat(FlowPermitsTest.rowsOf(store, Simulation.SHAPE.shards()))
                     .as("rows that are left")
                     .isEmpty();
-            // A start is seen when it is written, which may be 50 seconds late, several times over.
+            // A call waits for writes, which may be 50 seconds late, several times over.
             for (int i = 2; i < throttledStarts.size() && !dice.clocksJump(); i++) {
                 assertThat(Duration.between(throttledStarts.get(i - 2), throttledStarts.get(i)))
                         .isGreaterThan(PERIOD.minusMinutes(3));
