@@ -1,5 +1,6 @@
 package kontor.seeds;
 
+import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.opentest4j.TestAbortedException;
@@ -11,6 +12,7 @@ import org.opentest4j.TestAbortedException;
 public final class Seeds {
     private static final String SEED = "kontor.seed";
     private static final String COUNT = "kontor.seeds";
+    private static final int SAMPLE_DIVISOR = 10;
 
     private final long[] seeds;
 
@@ -21,7 +23,12 @@ public final class Seeds {
     }
 
     private Seeds(LongStream fixed) {
-        seeds = (areFixed() ? fixed.distinct() : number(SEED).stream()).toArray();
+        var all = (number(SEED).isEmpty() ? fixed.distinct() : number(SEED).stream()).toArray();
+        seeds = isSample() ? Arrays.copyOf(all, Math.ceilDiv(all.length, SAMPLE_DIVISOR)) : all;
+    }
+
+    private static boolean isSample() {
+        return Sampling.applies() && number(COUNT).isEmpty();
     }
 
     /** Returns {@code count} seeds from 0 on, and those that have once found a fault. {@code -Dkontor.seeds=5000} replaces the count. */
@@ -45,9 +52,9 @@ public final class Seeds {
         return number(SEED).orElse(fixed);
     }
 
-    /** Returns whether no seed is given. Only then may a test assert that its seeds have covered some case. */
+    /** Returns whether all fixed seeds are played. Only then may a test assert that its seeds have covered some case. */
     public static boolean areFixed() {
-        return number(SEED).isEmpty();
+        return number(SEED).isEmpty() && !isSample();
     }
 
     public int count() {

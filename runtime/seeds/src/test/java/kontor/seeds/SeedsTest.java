@@ -18,6 +18,7 @@ class SeedsTest {
     void clearProperties() {
         System.clearProperty("kontor.seed");
         System.clearProperty("kontor.seeds");
+        System.clearProperty("kontor.seeds.sample");
     }
 
     @AfterEach
@@ -50,6 +51,23 @@ class SeedsTest {
             assertThat(Seeds.of(7, 8).stream()).containsExactly(seed);
             assertThat(Seeds.one(7)).isEqualTo(seed);
         }
+    }
+
+    @Test
+    void aSampleIsTheFirstTenthOfASimulatorsSeedsUnlessACountOrASeedIsGiven() throws Throwable {
+        Sampling.around(() -> assertThat(Seeds.first(25, 81).count()).isEqualTo(26));
+        System.setProperty("kontor.seeds.sample", "true");
+
+        assertThat(Seeds.first(25, 81).count()).as("outside a simulator").isEqualTo(26);
+        Sampling.around(() -> {
+            assertThat(Seeds.first(25, 81).stream()).containsExactly(0L, 1L, 2L);
+            assertThat(Seeds.first(1).stream()).containsExactly(0L);
+            assertThat(Seeds.areFixed()).isFalse();
+            System.setProperty("kontor.seeds", "30");
+            assertThat(Seeds.first(25).count()).isEqualTo(30);
+            System.setProperty("kontor.seed", "42");
+            assertThat(Seeds.first(25).stream()).containsExactly(42L);
+        });
     }
 
     @Test

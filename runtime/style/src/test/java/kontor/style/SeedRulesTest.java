@@ -3,12 +3,8 @@ package kontor.style;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,11 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A random test plays the same seeds in every build, and {@code ./kontor test --explore} finds it and can give it others. */
 class SeedRulesTest {
-    private static final Path ROOT = Path.of("../..");
-
-    private static final Pattern TEST_SOURCE =
-            Pattern.compile("[^/]+/[^/]+/src/test/java/.*|runtime/(testkit|store-contract)/src/main/java/.*");
-
     /** These implement or check the mechanism. */
     private static final Pattern EXEMPT =
             Pattern.compile("runtime/(seeds|test-runner)/.*|.*/(ContractSeed|SeedRulesTest)\\.java");
@@ -63,31 +54,12 @@ class SeedRulesTest {
 
     @Test
     void everyRandomTestCanBeExplored() throws IOException {
-        var sources = new TreeMap<String, String>();
-        for (var folder : List.of("runtime", "business-examples")) {
-            try (var modules = Files.list(ROOT.resolve(folder))) {
-                for (var module : modules.toList()) {
-                    read(module.resolve("src"), sources);
-                }
-            }
-        }
+        var sources = TestSources.read();
+        sources.keySet().removeIf(EXEMPT.asMatchPredicate());
 
         assertThat(sources.keySet()).anyMatch(path -> path.endsWith("/SimulatorTest.java"));
         assertThat(sources.keySet().stream().flatMap(path -> findings(path, sources.get(path)).stream()))
                 .isEmpty();
-    }
-
-    private static void read(Path folder, Map<String, String> sources) throws IOException {
-        try (var files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.<Path>empty()) {
-            for (var file : files.toList()) {
-                var path = ROOT.relativize(file).toString().replace('\\', '/');
-                if (path.endsWith(".java")
-                        && TEST_SOURCE.matcher(path).matches()
-                        && !EXEMPT.matcher(path).matches()) {
-                    sources.put(path, Files.readString(file));
-                }
-            }
-        }
     }
 
     @ParameterizedTest
