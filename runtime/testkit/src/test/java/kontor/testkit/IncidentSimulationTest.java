@@ -320,7 +320,7 @@ class IncidentSimulationTest {
     @Test
     void aRunStopsBetweenAnyTwoStepsWhenThePausesBecomeStaleAndUsesUpNoAttempt() {
         var stoppedAfter = new TreeSet<Integer>();
-        for (int steps = 0; !stoppedAfter.contains(2); steps++) {
+        for (int steps = 0; !stoppedAfter.contains(2); steps = oneMore(steps)) {
             var life = new Life(Chance.NONE);
             life.send("hit", "fix");
             life.node.awaitIdle();
@@ -368,10 +368,16 @@ class IncidentSimulationTest {
         life.assertDoneInOrder("raced");
     }
 
+    /** Counts the moments at which a test interrupts a run. It fails if the run never gets as far as the test expects. */
+    private static int oneMore(int steps) {
+        assertThat(steps).as("the work that the node has done so far").isLessThan(1_000);
+        return steps + 1;
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRunWhoseFirstCallWasHeldHasNotBegun(boolean isStale) {
-        for (int steps = 0; ; steps++) {
+        for (int steps = 0; ; steps = oneMore(steps)) {
             var life = new Life(Chance.NONE);
             life.send("postponed", "a");
             life.node.advance(Duration.ofSeconds(1));
@@ -382,6 +388,7 @@ class IncidentSimulationTest {
             life.send("postponed", "a");
             life.node.work(steps);
             if (!life.calls.isEmpty()) {
+                assertThat(steps).as("the moments before the call").isPositive();
                 return;
             }
             life.hold("postponed", isStale, true);
@@ -436,7 +443,7 @@ class IncidentSimulationTest {
     void aParentWhoseBranchesAreHeldKeepsItsTurnAndLeavesASharedLimitToOthers(
             String verb, boolean isStale, boolean crashes) {
         boolean isDone = false;
-        for (int steps = 0; !isDone; steps++) {
+        for (int steps = 0; !isDone; steps = oneMore(steps)) {
             var life = new Life(Chance.NONE);
             life.node.awaitIdle();
             life.send(verb, "a");
@@ -478,7 +485,7 @@ class IncidentSimulationTest {
     @CsvSource({"regretted,false", "refused,false", "regretted,true", "refused,true"})
     void aRunThatIsCancelledWithUndoIsCompensatedWhereverThePauseHasStoppedIt(String verb, boolean isStale) {
         boolean isAsleep = false;
-        for (int steps = 0; !isAsleep; steps++) {
+        for (int steps = 0; !isAsleep; steps = oneMore(steps)) {
             var life = new Life(Chance.NONE);
             life.node.awaitIdle();
             life.send(verb, "a");
@@ -502,7 +509,7 @@ class IncidentSimulationTest {
     @CsvSource({"false,false", "true,false", "false,true"})
     void aCallThatWaitsForTheLogWhenThePauseComesIsNeitherMadeNorLeftInDoubt(boolean isStale, boolean cancels) {
         boolean isAsleep = false;
-        for (int steps = 0; !isAsleep; steps++) {
+        for (int steps = 0; !isAsleep; steps = oneMore(steps)) {
             var life = new Life(Chance.NONE);
             life.node.awaitIdle();
             life.send("attempted", "a");

@@ -10,19 +10,15 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import kontor.kernel.port.Futures;
-import kontor.kernel.port.Meters;
-import kontor.kernel.purge.RetentionPeriods;
-import kontor.node.OpenStore;
+import kontor.node.BriefRetention;
 import kontor.node.cli.CommandLines;
+import kontor.seeds.Repeats;
 import kontor.store.journal.PlainJournal;
-import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.Tag;
@@ -241,6 +237,7 @@ class IncidentTest {
     }
 
     @Test
+    @Repeats({"IncidentTest#theRunbookGivesEachMessageItsEffectOnceUnderLoadOnTwoNodes", "CassandraStoreContractTest"})
     void andFromCassandra() throws Exception {
         try (var stage = new Stage(folder, BANK, StoreSettings.cassandra(folder, "incident") + SMALL)) {
             offboard(stage.operator());
@@ -309,12 +306,7 @@ class IncidentTest {
         var bank = stage.operator();
         bank.awaitState(bank.send("Loan.late", "{'id':'other','number':0}"), "sleeping");
         Operator.await(() -> bank.get("/runs?state=running").path("items"), JsonNode::isEmpty);
-        var brief = new RetentionPeriods.Setting(Duration.ofMillis(1), null, Instant.now());
-        try (var store = OpenStore.withoutNouns(stage.node().config(), Meters.NONE)) {
-            new JournalDocument<>(
-                            store.plain(), JournalName.RETENTION.text(), RetentionPeriods.class, RetentionPeriods.NONE)
-                    .update(periods -> periods.with("Loan", brief).with("Bank.bill", brief));
-        }
+        BriefRetention.set(stage.node().config(), "Loan", "Bank.bill");
 
         succeeds(bank, "retention Book 90d --yes");
 

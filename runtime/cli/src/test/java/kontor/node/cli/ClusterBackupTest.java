@@ -10,7 +10,6 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import kontor.kernel.archive.Item;
 import kontor.kernel.archive.Items;
 import kontor.kernel.backend.Slot;
 import kontor.kernel.port.Meters;
-import kontor.kernel.purge.RetentionPeriods;
+import kontor.node.BriefRetention;
 import kontor.node.OpenStore;
 import kontor.node.change.Operator;
 import kontor.node.change.Stage;
@@ -29,6 +28,7 @@ import kontor.node.cli.CommandLines.Printed;
 import kontor.node.config.NodeConfig;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
+import kontor.node.third.ThirdProvider;
 import kontor.store.archive.StoreArchive;
 import kontor.store.cut.ArchiveReader;
 import kontor.store.cut.Archives;
@@ -36,7 +36,6 @@ import kontor.store.cut.ClusterBackup;
 import kontor.store.journal.PlainJournal.Bounds;
 import kontor.store.place.Place;
 import kontor.store.place.Places;
-import kontor.store.spi.JournalDocument;
 import kontor.store.spi.JournalName;
 import kontor.testkit.FreePorts;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,14 +127,9 @@ final class ClusterBackupTest {
             desk.write("POST", "/db/Visit/old", "{'client':'ada','fee':1}");
             var run = desk.send("Client.mention", "{'id':'m','text':''}");
             desk.awaitState(run, "completed");
-            // The shortest period of a request is an hour.
-            var brief = new RetentionPeriods.Setting(Duration.ofMillis(1), null, Instant.now());
-            new JournalDocument<>(
-                            store.plain(), JournalName.RETENTION.text(), RetentionPeriods.class, RetentionPeriods.NONE)
-                    .update(periods -> periods.with("Practice.mention", brief).with("Visit", brief));
+            BriefRetention.set(source.config(), "Practice.mention", "Visit");
             var busy = whenFirstWritten(Places.folder(folder.resolve("place")), () -> {
-                // Any change starts a clean-up.
-                succeeded(kontor("retention", "Practice.leave", "1y", "--yes", "--url", desk.url()));
+                startCleanUp(source, desk);
                 var job = "/jobs/"
                         + desk.write("POST", "/purge/Client?all=true", "")
                                 .path("id")
@@ -154,6 +148,19 @@ final class ClusterBackupTest {
                             desk.get("/runs/" + run).path("state").asText()))
                     .isEqualTo(List.of(1L, "completed"));
         }
+    }
+
+    /** Returns once the clean-up has read the periods. Any change of a period starts one. */
+    private static void startCleanUp(Site site, Operator desk) {
+        var hasRead = new AtomicBoolean();
+        ThirdProvider.documentsOf(site.config().data()).afterRead(document -> {
+            if (document.equals(JournalName.RETENTION.text())
+                    && Thread.currentThread().getName().equals("housekeeping")) {
+                hasRead.set(true);
+            }
+        });
+        succeeded(kontor("retention", "Practice.leave", "1y", "--yes", "--url", desk.url()));
+        Operator.await(hasRead::get, Boolean::booleanValue);
     }
 
     // A shard's slots may still change while it is quiet, and a message's summary of its runs is replaced by the runs.

@@ -39,7 +39,10 @@ class StartUpCacheIT {
         }
 
         boolean trains() {
-            return training().stream().anyMatch(one -> arguments(one).startsWith(JAVA));
+            // The launcher also starts short-lived JVMs.
+            return training().stream()
+                    .anyMatch(one ->
+                            arguments(one).startsWith(JAVA) && arguments(one).contains("-XX:AOTMode=record"));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import kontor.store.journal.PlainJournal.Entry;
 import kontor.store.spi.Documents;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryDocuments implements Documents {
     private final Map<Map.Entry<Table, String>, NavigableMap<Long, Entry>> partitions = new HashMap<>();
     private final NavigableMap<String, Long> highest = new TreeMap<>();
+    private Consumer<String> afterRead = _ -> {};
+
+    /** Tells a listener the name of each document that has been read, on the reader's thread. */
+    public synchronized void afterRead(Consumer<String> listener) {
+        afterRead = listener;
+    }
 
     private NavigableMap<Long, Entry> rows(Table table, String name) {
         return partitions.computeIfAbsent(Map.entry(table, name), _ -> new TreeMap<>());
@@ -47,7 +54,9 @@ public final class MemoryDocuments implements Documents {
     public synchronized CompletionStage<List<Entry>> scan(Table table, String name, long from, long to, int limit) {
         var rows = range(table, name, from, to);
         var inOrder = table == Table.EVENTS ? rows : rows.descendingMap();
-        return completedStage(inOrder.values().stream().limit(limit).toList());
+        var found = inOrder.values().stream().limit(limit).toList();
+        afterRead.accept(name);
+        return completedStage(found);
     }
 
     @Override

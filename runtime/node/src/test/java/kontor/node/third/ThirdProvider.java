@@ -17,6 +17,11 @@ import kontor.store.spi.StoreSite;
 public final class ThirdProvider implements StoreProvider, ConfiguredStore {
     private static final Map<Path, ThirdStore.Database> SERVER = new ConcurrentHashMap<>();
 
+    /** Returns the documents of the store that was opened for a data folder. */
+    public static MemoryDocuments documentsOf(Path data) {
+        return SERVER.get(data).documents();
+    }
+
     @Override
     public String name() {
         return "third";

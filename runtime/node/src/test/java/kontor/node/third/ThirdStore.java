@@ -19,7 +19,7 @@ class ThirdStore extends NodeStore {
     private boolean hasClaimed;
 
     /** The rows, which outlive the stores that are opened over them. */
-    record Database(Backend rows, Documents documents, Map<Integer, ThirdStore> owners) {
+    record Database(Backend rows, MemoryDocuments documents, Map<Integer, ThirdStore> owners) {
         Database(int shards) {
             this(MemoryBackend.empty(shards), new MemoryDocuments(), new ConcurrentHashMap<>());
         }
