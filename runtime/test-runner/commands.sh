@@ -15,14 +15,18 @@ test_usage() {
     cat <<'USAGE'
 Usage: ./kontor test [options] [CLASS[#METHOD]...]
 
-  (no option)     The checks, the unit, simulator and example tests, and a real node end to end. Needs only a JDK and Maven.
-  --integration   The other tests: whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters. Run ./kontor setup first.
+  (no option)     The checks, the unit and example tests, a tenth of the simulators' seeds, and a real node end to end.
+                  Needs only a JDK and Maven.
+  --integration   All fixed seeds, planted bugs, whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters.
+                  Run ./kontor setup first.
   --all           Both of the above.
-  --long          Both at their full sizes, and the tests that take minutes each. This takes hours.
+  --long          Both at their full sizes, and the scenarios that are repeated on further stores. This takes hours.
   --failed        The classes that failed or were interrupted and have not passed since, with the same seed and sizes.
   --quick         The unit tests of the changed modules and their dependents.
   --explore TIME  Plays new seeds in all simulators and generators, or in the given classes, for a time such as 20m.
-  --partition N/M This machine's share of the selected classes: 1/2 on one machine, and 2/2 on the other.
+  --partition N/M One of M shares of the selected classes, which take about the same time: 1/2, and later or elsewhere 2/2.
+  --save-times    Runs no tests, but saves the times of the last runs in runtime/test-runner/times.txt, which orders and
+                  partitions the classes.
   CLASS           A class of any module and group: StepsTest, 'Flow*Test', 'StepsTest#aSleep*', or the path of its source.
   -Dname=value    A system property of the tests, such as -Dkontor.seed=42. -Dtest, -Dit.test and -Dgroups select as in Maven.
 
@@ -62,6 +66,7 @@ parse_test_options() {
                 # A timeout of the user's comes later in the list, and wins.
                 implied=all properties=(-Dkontor.chaos=long -Dkontor.test.timeout=2h ${properties[@]+"${properties[@]}"})
                 ;;
+            --save-times) refuse "--save-times takes no other option. Run the tests first, and then ./kontor test --save-times." ;;
             --explore=* | --partition=*) set -- "" "${1%%=*}" "${1#*=}" "${@:2}" ;;
             --explore | --partition)
                 [[ "${2:-}" == [0-9]* ]] || refuse "$1 was given \"${2:-}\"; write it like --explore 20m or --partition 1/2"
@@ -236,8 +241,16 @@ start_runner() {
         ${properties[@]+"${properties[@]}"}
 }
 
+save_times() {
+    scope=default modules="" properties=(-Dkontor.test.save-times)
+    lock_checkout
+    [[ -z "$(unbuilt_modules)" ]] || refuse "this checkout has no times to save; run ./kontor test first"
+    start_runner
+}
+
 test_command() {
     local scope modules patterns="" properties=() maven_options=()
+    [[ "$*" != --save-times ]] || save_times
     parse_test_options "$@"
     lock_checkout
     if [[ " $* " =~ \ -D(skipTests|maven\.test\.skip)(=true)?\  ]]; then

@@ -26,6 +26,10 @@ record Batch(BuiltModule module, Group group, List<TestClass> tests, Map<String,
         return new Batch(module, group, tests, all, slots);
     }
 
+    Tier tier() {
+        return Tier.of(group, properties);
+    }
+
     /** How many of its classes run at a time. */
     int width() {
         return group == Group.CLUSTER ? 1 : Math.min(module.classesAtATime(), Math.min(slots, tests.size()));

@@ -39,7 +39,7 @@ final class Exploration {
 
     /** The share of the time for a test with these tags. A simulator has far more states than a generator has inputs. */
     static int weight(Collection<String> tags) {
-        return tags.contains("simulator") ? SIMULATOR_WEIGHT : 1;
+        return tags.contains(TestClass.SIMULATOR) ? SIMULATOR_WEIGHT : 1;
     }
 
     private static int weight(Batch batch) {

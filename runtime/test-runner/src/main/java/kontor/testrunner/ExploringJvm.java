@@ -69,7 +69,8 @@ final class ExploringJvm {
     }
 
     private void explore(List<String> classes, long until) {
-        var plan = launcher.discover(TestJvm.request(DiscoverySelectors.selectClassesByName(classes)));
+        var plan = launcher.discover(
+                TestJvm.request(DiscoverySelectors.selectClassesByName(classes)).build());
         plan.getRoots().stream()
                 .flatMap(engine -> plan.getDescendants(engine).stream())
                 .filter(test -> plan.getChildren(test).isEmpty())
@@ -104,7 +105,9 @@ final class ExploringJvm {
         var ended = new ArrayList<ClassResult>();
         var recorder = new ResultRecorder(ended::add);
         launcher.execute(
-                TestJvm.request(List.of(DiscoverySelectors.selectUniqueId(test.getUniqueIdObject()))), recorder);
+                TestJvm.request(List.of(DiscoverySelectors.selectUniqueId(test.getUniqueIdObject())))
+                        .build(),
+                recorder);
         if (recorder.engineFailed() || ended.size() != 1) {
             throw new IllegalStateException("JUnit has failed outside the class of " + play.toText());
         }

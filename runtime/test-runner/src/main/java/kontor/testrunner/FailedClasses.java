@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -71,8 +72,13 @@ final class FailedClasses {
 
     /** A pass counts only for the whole class, and with the properties of the failure. */
     void passed(TestClass test, Map<String, String> properties) throws IOException {
+        var ofFailure = new HashMap<>(propertiesOf(test.id()));
+        // All seeds include the sample, but a sample says nothing about the other seeds.
+        boolean coversSeeds =
+                ofFailure.remove(Tier.SAMPLE) != null || !(test.hasSimulator() && properties.containsKey(Tier.SAMPLE));
         if (contains(test)
-                && properties.entrySet().containsAll(propertiesOf(test.id()).entrySet())
+                && coversSeeds
+                && properties.entrySet().containsAll(ofFailure.entrySet())
                 && !new Selection(properties::get).splitsClasses()) {
             failed.remove(test.id());
             save();

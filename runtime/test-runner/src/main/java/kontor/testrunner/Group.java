@@ -12,10 +12,13 @@ enum Group {
     CORE,
     /** Tests of whole nodes, and tests that need the tools of {@code ./kontor setup}. */
     INTEGRATION,
+    /** The planted bugs, and the simulators of {@link #CORE} with all their seeds. They never wait, and so fill the gaps at the end. */
+    SIMULATION,
     /** Integration tests that take measurements, and so need the machine to themselves. */
     SOLO;
 
-    boolean needsTools() {
+    /** Whether {@code --integration} runs it. */
+    boolean isIntegration() {
         return this != CHECKS && this != CORE;
     }
 

@@ -76,7 +76,7 @@ final class JvmProcess {
         var script = batch.group() == Group.SOLO ? TIMED : COARSE_TIMERS + TIMED;
         var command = new ArrayList<>(
                 List.of("bash", "-c", script, folder.resolve("times").toString()));
-        if (batch.group() == Group.CORE || batch.group() == Group.INTEGRATION) {
+        if (Set.of(Group.CORE, Group.INTEGRATION, Group.SIMULATION).contains(batch.group())) {
             // The checks should report first, and the nodes of a cluster must not miss their heartbeats.
             // Their load also lasts as long as their restarts do, so a cluster that is held up costs more.
             command.addAll(List.of("nice", "-n", "7"));

@@ -28,8 +28,8 @@ record Options(Scope scope, List<String> modules, Map<String, String> properties
 
         boolean includes(Group group) {
             return switch (this) {
-                case DEFAULT -> !group.needsTools();
-                case INTEGRATION -> group.needsTools();
+                case DEFAULT -> !group.isIntegration();
+                case INTEGRATION -> group.isIntegration();
                 case ALL, FAILED -> true;
             };
         }
@@ -71,6 +71,19 @@ record Options(Scope scope, List<String> modules, Map<String, String> properties
 
     Partition partition() {
         return Partition.parse(properties.getOrDefault("kontor.test.partition", "1/1"));
+    }
+
+    boolean savesTimes() {
+        return properties.containsKey(SaveTimes.PROPERTY);
+    }
+
+    /** Whether the classes run whole and with their usual seeds and sizes, so that their times are worth keeping. */
+    boolean measures() {
+        var unusual = new TreeMap<>(properties);
+        unusual.remove(Tier.SIZES);
+        return scope != Scope.FAILED
+                && selection().isEverything()
+                && FailedClasses.asText(unusual).isEmpty();
     }
 
     boolean ignoresFailures() {

@@ -2,10 +2,13 @@ package kontor.testrunner;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** One machine's share of the test classes. It depends only on their names and groups, so all machines agree. */
+/** One machine's share of the test classes. It depends only on their names, groups and saved times, so all machines agree. */
 record Partition(int number, int count) {
     private static final Pattern FORM = Pattern.compile("([1-9]\\d{0,2})/([1-9]\\d{0,2})");
 
@@ -18,16 +21,34 @@ record Partition(int number, int count) {
         return new Partition(Integer.parseInt(form.group(1)), Integer.parseInt(form.group(2)));
     }
 
-    /** Deals the classes out in turn, because those of one group and package take similar times. */
-    Map<TestClass, Group> of(Map<TestClass, Group> all) {
-        var sorted = all.entrySet().stream()
-                .sorted(Map.Entry.<TestClass, Group>comparingByValue()
-                        .thenComparing(Map.Entry.comparingByKey(Comparator.comparing(TestClass::id))))
-                .toList();
+    /**
+     * Gives each class, longest first, to the machine that has the least of its group so far. Each group is balanced by itself, because
+     * the classes of some run one at a time.
+     */
+    Map<TestClass, Group> of(Map<TestClass, Group> all, ToLongFunction<TestClass> seconds) {
         var share = new LinkedHashMap<TestClass, Group>();
-        for (int i = number - 1; i < sorted.size(); i += count) {
-            share.put(sorted.get(i).getKey(), sorted.get(i).getValue());
+        var total = new long[count];
+        for (var group : Group.values()) {
+            var ofGroup = new long[count];
+            var leastBusy = Comparator.<Integer>comparingLong(machine -> ofGroup[machine])
+                    .thenComparingLong(machine -> total[machine]);
+            for (var test : longestFirst(all, group, seconds)) {
+                int machine = IntStream.range(0, count).boxed().min(leastBusy).orElseThrow();
+                ofGroup[machine] += seconds.applyAsLong(test);
+                total[machine] += seconds.applyAsLong(test);
+                if (machine == number - 1) {
+                    share.put(test, group);
+                }
+            }
         }
         return share;
+    }
+
+    private static List<TestClass> longestFirst(
+            Map<TestClass, Group> all, Group group, ToLongFunction<TestClass> seconds) {
+        return all.keySet().stream()
+                .filter(test -> all.get(test) == group)
+                .sorted(Comparator.comparingLong(seconds).reversed().thenComparing(TestClass::id))
+                .toList();
     }
 }

@@ -5,25 +5,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Decides which test classes a run has, and divides them into batches. */
 record Planner(Path root, Options options, FailedClasses failed) {
     private record Kind(String module, Group group, Map<String, String> properties) {}
 
-    /** Large batches come first in their group, so that the small ones fill the gaps at the end. */
+    /** Long batches come first in their group, and long classes in their batch, so that the short ones fill the gaps at the end. */
     List<Batch> batches() throws IOException {
         var kinds = new LinkedHashMap<Kind, List<TestClass>>();
-        var selected = groups();
-        selected.entrySet()
-                .removeIf(test -> !options.scope().includes(test.getValue())
-                        || (repeatsFailures() && !failed.contains(test.getKey())));
+        var selected = selected();
+        var times = new Times(root.resolve(Times.SAVED));
+        var seconds = new HashMap<TestClass, Long>();
+        selected.forEach((test, group) -> seconds.put(test, times.of(test, Tier.of(group, propertiesOf(test)))));
+        ToLongFunction<TestClass> expected = test -> seconds.getOrDefault(test, 0L);
         options.partition()
-                .of(selected)
+                .of(selected, expected)
                 .forEach((test, group) -> kinds.computeIfAbsent(
                                 new Kind(test.module(), group, propertiesOf(test)), _ -> new ArrayList<>())
                         .add(test));
@@ -34,8 +37,20 @@ record Planner(Path root, Options options, FailedClasses failed) {
             batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties(), options.slots()));
         }
         batches.sort(Comparator.comparing(Batch::group)
-                .thenComparingInt(batch -> -batch.tests().size()));
+                .thenComparingLong(
+                        batch -> -batch.tests().stream().mapToLong(expected).sum() / batch.width()));
         return batches;
+    }
+
+    private Map<TestClass, Group> selected() throws IOException {
+        var selected = groups();
+        if (!playsSample()) {
+            selected.replaceAll((test, group) -> group == Group.CORE && test.hasSimulator() ? Group.SIMULATION : group);
+        }
+        selected.entrySet()
+                .removeIf(test -> !options.scope().includes(test.getValue())
+                        || (repeatsFailures() && !failed.contains(test.getKey())));
+        return selected;
     }
 
     private Map<TestClass, Group> groups() throws IOException {
@@ -83,8 +98,15 @@ record Planner(Path root, Options options, FailedClasses failed) {
 
     private Map<String, String> propertiesOf(TestClass test) {
         var properties = new TreeMap<>(repeatsFailures() ? failed.propertiesOf(test.id()) : Map.of());
+        if (playsSample()) {
+            properties.put(Tier.SAMPLE, "true");
+        }
         properties.putAll(options.properties());
         return properties;
+    }
+
+    private boolean playsSample() {
+        return options.scope() == Options.Scope.DEFAULT;
     }
 
     private boolean repeatsFailures() {

@@ -73,6 +73,14 @@ final class Report {
         }
     }
 
+    /** Adds the times of the classes that have passed. One that was skipped or has failed did only a part of its work. */
+    void addTimesTo(Times times) {
+        classes.stream()
+                .filter(ended -> !ended.result().hasFailed() && ended.result().passed() > 0)
+                .forEach(ended -> times.put(
+                        ended.test(), ended.batch().tier(), ended.result().time()));
+    }
+
     boolean hasFailures() {
         return !failures.isEmpty();
     }

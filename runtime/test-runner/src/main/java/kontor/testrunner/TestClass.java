@@ -9,8 +9,14 @@ import java.util.Set;
  * @param tags the tags of the class and of all its tests
  */
 record TestClass(String module, String name, Set<String> tags) {
+    static final String SIMULATOR = "simulator";
+
     String simpleName() {
         return name.substring(name.lastIndexOf('.') + 1);
+    }
+
+    boolean hasSimulator() {
+        return tags.contains(SIMULATOR);
     }
 
     /** Identifies the class in the repository. */

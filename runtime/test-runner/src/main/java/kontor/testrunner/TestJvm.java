@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
@@ -46,7 +46,10 @@ final class TestJvm {
     }
 
     private static boolean run(Path folder, List<String> classes) throws IOException {
-        var request = request(DiscoverySelectors.selectClassesByName(classes));
+        var request = request(DiscoverySelectors.selectClassesByName(classes))
+                .configurationParameter(ClassOrderer.DEFAULT_ORDER_PROPERTY_NAME, PlannedOrder.class.getName())
+                .configurationParameter(PlannedOrder.CLASSES, String.join(" ", classes))
+                .build();
         try (var results = writer(folder, RESULTS);
                 var activities = writer(folder, ACTIVITIES)) {
             var recorder = new ResultRecorder(result -> results.println(result.toLine()));
@@ -57,11 +60,10 @@ final class TestJvm {
         }
     }
 
-    static LauncherDiscoveryRequest request(List<? extends DiscoverySelector> selectors) {
+    static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
-                .filters(new Selection(System::getProperty).filters())
-                .build();
+                .filters(new Selection(System::getProperty).filters());
     }
 
     /** Flushes each line. It uses a file stream, because a channel would be closed by a test that leaves its thread interrupted. */

@@ -45,6 +45,10 @@ record TestRun(Path root, Options options, PrintStream out) {
     int run() throws IOException, InterruptedException {
         var reports = Files.createDirectories(root.resolve("target/test-reports"));
         try {
+            if (options.savesTimes()) {
+                new SaveTimes(root, out).run();
+                return 0;
+            }
             var failed = new FailedClasses(reports.resolve("failed.properties"));
             var exploration = options.exploration();
             var batches = new Planner(root, options, failed).batches();
@@ -75,6 +79,7 @@ record TestRun(Path root, Options options, PrintStream out) {
             throw e;
         }
         report.printSummary();
+        keepTimes(report);
         if (options.partition().count() > 1) {
             out.printf(
                     "This was partition %d of %d.%n",
@@ -85,6 +90,14 @@ record TestRun(Path root, Options options, PrintStream out) {
             out.println("To repeat only the classes that failed: ./kontor test --failed");
         }
         return report.hasFailures() && !options.ignoresFailures() ? 1 : 0;
+    }
+
+    private void keepTimes(Report report) throws IOException {
+        if (options.measures()) {
+            var measured = new Times(root.resolve(Times.MEASURED));
+            report.addTimesTo(measured);
+            measured.write();
+        }
     }
 
     private int explore(List<Batch> batches, Duration time, Path reports) throws IOException, InterruptedException {
@@ -120,10 +133,10 @@ record TestRun(Path root, Options options, PrintStream out) {
     private String advice() {
         return switch (options.scope()) {
             case DEFAULT ->
-                "To run the rest (whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters):"
+                "To run the rest (all fixed seeds, whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters):"
                         + " ./kontor setup && ./kontor test --integration";
             case INTEGRATION -> "To run the rest (checks, unit, simulator and example tests): ./kontor test";
-            case ALL, FAILED -> "To run every test and the linters: .ci/run";
+            case ALL, FAILED -> "To run what a change must pass, with the linters: .ci/run";
         };
     }
 }

@@ -48,7 +48,7 @@ abstract class SampleRepository {
 
     void compile(String module, String annotations, String name, String body) throws IOException {
         var source = write(
-                module + "/" + name + ".java",
+                module + "/src/test/java/sample/" + name + ".java",
                 "package sample; import org.junit.jupiter.api.*; " + annotations + "class " + name + " {" + body + "}");
         var classes = root.resolve(module + "/target/test-classes").toString();
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", classes, source.toString()))

@@ -2,9 +2,7 @@ package kontor.testkit;
 
 import static kontor.sdk.Do.*;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,7 +29,6 @@ import kontor.sdk.Rule;
 import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import kontor.testkit.memory.MemoryStore;
-import kontor.testkit.simulation.PlantedBug;
 import kontor.testkit.virtual.Chance;
 import kontor.testkit.virtual.Point;
 import kontor.testkit.virtual.VirtualNode;
@@ -40,14 +37,11 @@ import kontor.testkit.words.$;
 import kontor.testkit.words.Tally;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs that often change nothing, on a node whose requests are often later than their retries. */
 @Tag("slow")
 class LateRequestsTest {
-    private static final int SEEDS = 60;
+    static final int SEEDS = 60;
     private static final Model MODEL = RehearsalModel.model(List.of(Switches.class));
 
     static final class Switches implements Business {
@@ -71,27 +65,6 @@ class LateRequestsTest {
     @Simulator
     void noRequestTakesEffectAfterALaterOneWasAnswered() {
         Seeds.first(SEEDS).forEach(LateRequestsTest::simulate);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            entity/Leases        | waits.getAsBoolean()                    | true
-            shard/EntityCalls    | new Route(generation + 1)               | new Route(generation)
-            shard/EntityCalls    | new Route(nonce)                        | new Route(0)
-            shard/EntityCalls    | .plus(route.lead())                     | ''
-            """)
-    void aPlantedBugIsFound(String file, String right, String wrong, @TempDir Path folder) throws Exception {
-        new PlantedBug(Path.of("../kernel/src/main/java/kontor/kernel", file + ".java"), right, wrong)
-                .plant(folder, loader -> {
-                    var simulate = loader.loadClass(getClass().getName()).getDeclaredMethod("simulate", long.class);
-                    simulate.setAccessible(true);
-                    assertThatThrownBy(() -> {
-                                for (long seed = 0; seed < SEEDS; seed++) {
-                                    simulate.invoke(null, seed);
-                                }
-                            })
-                            .hasCauseInstanceOf(AssertionError.class);
-                });
     }
 
     static void simulate(long seed) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class SimulatorTest {
     static final int SEEDS = 200;
     private static final Model MODEL = RehearsalModel.model(List.of(Playground.class, Lockers.class));
+    private static final Model SAGAS = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
 
     @Test
     @Simulator
@@ -43,9 +44,8 @@ class SimulatorTest {
     @Test
     @Simulator
     void aNodeThatCannotReadThePausesNowAndThenDoesEverythingOnce() {
-        var sagas = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
         Seeds.first(SEEDS / 10).stream().parallel().forEach(seed -> {
-            var simulation = seed % 5 < 2 ? new Simulation(sagas, seed, Sagas.VERBS) : new Simulation(MODEL, seed);
+            var simulation = seed % 5 < 2 ? new Simulation(SAGAS, seed, Sagas.VERBS) : new Simulation(MODEL, seed);
             simulate(seed, simulation.withPauses().withStalePauses());
         });
     }
@@ -59,9 +59,8 @@ class SimulatorTest {
     @Test
     @Simulator
     void soDoThoseOfABatchThatLosesAMessage() {
-        var model = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
         var seeds = Seeds.first(SEEDS / 20).stream();
-        seeds.parallel().forEach(seed -> simulate(seed, new Simulation(model, seed, Sagas.BATCHED)));
+        seeds.parallel().forEach(seed -> simulate(seed, new Simulation(SAGAS, seed, Sagas.BATCHED)));
     }
 
     @Test
@@ -84,8 +83,7 @@ class SimulatorTest {
     }
 
     static void simulateSagas(long seed) {
-        var model = RehearsalModel.model(List.of(Playground.class, Lockers.class, Sagas.class));
-        simulate(seed, new Simulation(model, seed, Sagas.VERBS));
+        simulate(seed, new Simulation(SAGAS, seed, Sagas.VERBS));
     }
 
     /** Runs and checks a seed; returns all that happened. */

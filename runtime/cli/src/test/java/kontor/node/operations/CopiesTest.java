@@ -18,14 +18,12 @@ import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
 import kontor.testkit.s3.S3Server;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy of a store is recognized, is paused, and cannot damage its original, even with the same configuration. */
 @Tag("slow")
-@Order(0) // It waits for minutes in all, which costs nothing while other classes are left to run beside it.
 final class CopiesTest {
     @TempDir
     Path folder;

@@ -18,7 +18,6 @@ import kontor.seeds.Simulator;
 import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * just that sequence, and {@code -Dkontor.seeds=50} plays more.
  */
 @Tag("slow")
-@Order(1) // Like CopiesTest, it mostly waits.
 final class OperatorSequencesTest {
     private static final int SEEDS = 2;
     private static final int LONG_SEEDS = 40;

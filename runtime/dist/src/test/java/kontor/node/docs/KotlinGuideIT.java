@@ -1,12 +1,10 @@
 package kontor.node.docs;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page on Kotlin with a {@link PageReader}. */
-@Order(2)
 class KotlinGuideIT {
     @TempDir
     Path folder;

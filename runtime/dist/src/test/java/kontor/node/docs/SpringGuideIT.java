@@ -1,12 +1,10 @@
 package kontor.node.docs;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page on Spring with a {@link PageReader}. */
-@Order(2)
 class SpringGuideIT {
     @TempDir
     Path folder;

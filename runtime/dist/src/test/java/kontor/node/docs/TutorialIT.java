@@ -1,12 +1,10 @@
 package kontor.node.docs;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the tutorial and the page on libraries with a {@link PageReader}. */
-@Order(1) // Nearly the longest test of the module.
 class TutorialIT {
     @TempDir
     Path folder;

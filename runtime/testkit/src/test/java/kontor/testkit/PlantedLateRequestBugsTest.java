@@ -1,0 +1,37 @@
+package kontor.testkit;
+
+import static kontor.testkit.LateRequestsTest.SEEDS;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import kontor.testkit.simulation.PlantedBug;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@link LateRequestsTest} finds known bugs in the dropping of abandoned requests. */
+@Tag("slow")
+class PlantedLateRequestBugsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            entity/Leases        | waits.getAsBoolean()                    | true
+            shard/EntityCalls    | new Route(generation + 1)               | new Route(generation)
+            shard/EntityCalls    | new Route(nonce)                        | new Route(0)
+            shard/EntityCalls    | .plus(route.lead())                     | ''
+            """)
+    void aPlantedBugIsFound(String file, String right, String wrong, @TempDir Path folder) throws Exception {
+        new PlantedBug(Path.of("../kernel/src/main/java/kontor/kernel", file + ".java"), right, wrong)
+                .plant(folder, loader -> {
+                    var simulate = loader.loadClass(LateRequestsTest.class.getName())
+                            .getDeclaredMethod("simulate", long.class);
+                    simulate.setAccessible(true);
+                    assertThatThrownBy(() -> {
+                                for (long seed = 0; seed < SEEDS; seed++) {
+                                    simulate.invoke(null, seed);
+                                }
+                            })
+                            .hasCauseInstanceOf(AssertionError.class);
+                });
+    }
+}
