@@ -16,6 +16,7 @@ import kontor.kernel.port.Embedder;
 import kontor.node.config.NodeConfig;
 import kontor.node.restore.Identity;
 import kontor.node.restore.Timelines;
+import kontor.pekko.Announcement;
 import kontor.pekko.ClusterSettings;
 import kontor.pekko.EarlySystem;
 import kontor.pekko.Joining;
@@ -67,24 +68,29 @@ final class NodeEntry implements AutoCloseable {
         joining.announce(MIGRATIONS, "known");
         joining.join();
         requireSameData(data);
-        // An older node would go on writing during the fill, and then could not load the release.
-        if (model.nouns().stream()
-                .anyMatch(noun -> !FieldMigration.all(noun.shape()).isEmpty())) {
-            requireUpgrade("a migration");
-        }
-        // On Cassandra, an older node would write rows without the keys by which queries then look for them.
-        if (model.nouns().stream()
-                .anyMatch(noun -> !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
-            requireUpgrade("an @IndexedBy");
-        }
+        requireUpgrade(model, joining.others());
         if (!compared) {
             shared.compare(joining.others()).forEach(LOG::warn);
             compared = true;
         }
     }
 
-    private void requireUpgrade(String feature) {
-        for (var other : joining.others()) {
+    /** Refuses a release that a member before version 0.4.0 could not follow. */
+    static void requireUpgrade(Model model, List<Announcement> others) {
+        // An older node would go on writing during the fill, and then could not load the release.
+        if (model.nouns().stream()
+                .anyMatch(noun -> !FieldMigration.all(noun.shape()).isEmpty())) {
+            requireUpgrade("a migration", others);
+        }
+        // On Cassandra, an older node would write rows without the keys by which queries then look for them.
+        if (model.nouns().stream()
+                .anyMatch(noun -> !noun.shape().isBuiltIn() && !noun.indexedBy().isEmpty())) {
+            requireUpgrade("an @IndexedBy", others);
+        }
+    }
+
+    private static void requireUpgrade(String feature, List<Announcement> others) {
+        for (var other : others) {
             if (!other.settings().containsKey(MIGRATIONS)) {
                 throw new KontorException(
                         Code.SETTINGS_CONFLICT,

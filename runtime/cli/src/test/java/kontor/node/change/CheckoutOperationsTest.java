@@ -15,6 +15,7 @@ import kontor.kernel.personal.Impersonal;
 import kontor.node.Businesses;
 import kontor.node.access.Caller;
 import kontor.node.cli.CommandLines.Printed;
+import kontor.seeds.Repeats;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -135,6 +136,7 @@ class CheckoutOperationsTest {
     }
 
     @Test
+    @Repeats({"CheckoutOperationsTest#aLinkIsPaidOnPostgres", "CassandraStoreContractTest"})
     void aLinkIsPaidOnCassandra() throws Exception {
         buyOn(StoreSettings.cassandra(folder, "checkout"));
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import kontor.seeds.Repeats;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ class DebuggingOnEachStoreTest {
     }
 
     @Test
+    @Repeats({"DebuggingOnEachStoreTest#soHasPostgres", "CassandraStoreContractTest"})
     void soHasCassandra() throws Exception {
         debug(StoreSettings.cassandra(folder, "debugging"));
     }

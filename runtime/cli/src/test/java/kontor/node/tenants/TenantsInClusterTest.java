@@ -15,6 +15,7 @@ import kontor.node.change.Sources;
 import kontor.node.policy.Live;
 import kontor.node.policy.Ticketing;
 import kontor.node.policy.Transfers;
+import kontor.seeds.Repeats;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
@@ -54,6 +55,7 @@ class TenantsInClusterTest {
     }
 
     @Test
+    @Repeats({"TenantsInClusterTest#onPostgres", "CassandraStoreContractTest"})
     void onCassandra() throws IOException {
         followsTheOtherNode("""
                 kontor.store { kind = cassandra, cassandra { contact-points = "127.0.0.1:%d", datacenter = datacenter1, keyspace = tickets, timeout = 60 s } }""".formatted(CassandraServer.shared().address().getPort()));

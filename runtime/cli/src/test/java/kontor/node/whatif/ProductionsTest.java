@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
+import kontor.seeds.Repeats;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import kontor.testkit.postgres.PostgresServer;
@@ -91,6 +92,7 @@ final class ProductionsTest {
     }
 
     @Test
+    @Repeats({"ProductionsTest#twoNodesOnPostgresAreReadThroughOneOfThemAndBesideThem", "CassandraStoreContractTest"})
     void soAreTwoNodesOnCassandra() throws IOException, InterruptedException {
         int seed = FreePorts.one();
         var settings = """

@@ -13,10 +13,13 @@ import java.util.Map;
 import kontor.node.access.Caller;
 import kontor.node.change.ClinicYear;
 import kontor.node.change.Operator;
+import kontor.seeds.Repeats;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link ClinicYear} on real processes. Each jar takes the place of the one before, so that only the store has the old code. */
 @Order(Order.DEFAULT + 2) // It reuses the Cassandra of ClusterChaosIT.
@@ -74,23 +77,30 @@ class ClinicYearIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @UsesCluster
-    void threeNodesAreUpdatedInTurnUnderLoad() throws IOException {
+    @Repeats({
+        "ClinicYearIT#oneNodeIsKilledBeforeEachEdit",
+        "FailedStartTest#theClusterKeepsItsReleaseAndTablesUntilANodeIsLetIn",
+        "IncidentTest#theRunbookGivesEachMessageItsEffectOnceUnderLoadOnTwoNodes"
+    })
+    void threeNodesAreUpdatedInTurnUnderLoad(boolean oneEditAtATime) throws IOException {
         var year = new ClinicYear(folder);
         var jar = year.firstJar();
         // Ten hand-overs of 128 shards would take most of the time.
         Files.writeString(folder.resolve("kontor.conf"), "kontor.shards = " + SHARDS);
         try (var cluster = ClusterProcesses.start(
-                folder, CassandraServer.shared().address().getPort(), 3, List.of(jar), "clinic")) {
-            pass(year, cluster, jar);
+                folder, CassandraServer.shared().address().getPort(), 3, List.of(jar), "clinic_" + oneEditAtATime)) {
+            pass(year, cluster, jar, oneEditAtATime);
         }
     }
 
-    private static void pass(ClinicYear year, ClusterProcesses cluster, Path jar) throws IOException {
+    private static void pass(ClinicYear year, ClusterProcesses cluster, Path jar, boolean oneEditAtATime)
+            throws IOException {
         var site = new Restarts(new ArrayDeque<>(List.of(cluster.node(0), cluster.node(1), cluster.node(2))), jar);
         try {
-            if (Chaos.IS_LONG) {
+            if (oneEditAtATime) {
                 year.pass(site);
             } else {
                 year.passInThreeReleases(site);

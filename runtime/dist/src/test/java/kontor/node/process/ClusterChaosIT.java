@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kontor.node.access.Caller;
+import kontor.seeds.Repeats;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -126,6 +127,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(8)
+    @Repeats("RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther")
     void nodesAreRestartedInTurn() throws IOException {
         underLoad("rolling", () -> {
             for (int i = 0; i < TURNS; i++) {
@@ -147,6 +149,11 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(10)
+    @Repeats({
+        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup",
+        "ClusterChaosIT#nodesAreKilledInTurn",
+        "CassandraStoreContractTest"
+    })
     void transfersKeepTheirTotalThroughAKillAndInABackup() throws IOException {
         transfersKeepTheirTotal();
     }

@@ -20,13 +20,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kontor.kernel.model.Json;
 import kontor.node.Patience;
+import kontor.seeds.Repeats;
 import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is lost or duplicated when the node is killed under load and the client retries unanswered requests. */
+@Repeats({"HistoryKillNineIT", "InvoicesKillNineIT"})
 class KillNineIT {
-    private static final int SIGNUPS = Chaos.size(800, 3_000);
+    private static final int SIGNUPS = 3_000;
     private static final int CONNECTIONS = 32;
     private static final int KILLS = 3;
 

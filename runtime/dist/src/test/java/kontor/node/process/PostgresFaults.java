@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import kontor.node.history.Guests;
+import kontor.seeds.Repeats;
 import kontor.testkit.postgres.PostgresServer;
 import kontor.testkit.postgres.ScramSecret;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +90,11 @@ abstract class PostgresFaults extends ClusterUnderLoad {
 
     @Test
     @Order(2)
+    @Repeats({
+        "ClusterChaosIT#nodesAreKilledInTurn",
+        "PostgresFaults#transfersKeepTheirTotalThroughAKillAndInABackup",
+        "TwoNodesIT#nodesWithOnlyTheUrlAreOneClusterAndEitherSurvivesTheOther"
+    })
     void eachNodeIsKilledAndTheOtherServesAlone() throws IOException {
         underLoad("kill", () -> {
             for (int i = 0; i < Chaos.size(1, NODES); i++) {

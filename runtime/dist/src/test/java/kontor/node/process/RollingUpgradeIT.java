@@ -18,6 +18,7 @@ import kontor.node.history.Bank;
 import kontor.node.history.HistoryReader;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
+import kontor.seeds.Repeats;
 import kontor.seeds.Seeds;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A cluster of an {@link EarlierRelease} is upgraded under load. The businesses stay as that release compiled them. The long tests upgrade
@@ -33,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @UsesCluster
 class RollingUpgradeIT {
-    private static final String LAST_RELEASE = "774a409";
+    private static final String LAST_RELEASE = "1a1876a";
+    private static final String BEFORE_MIGRATIONS = "774a409";
     private static final int NODES = 3;
     private static final int SHARDS = Chaos.size(8, 18);
     private static final int SUBJECTS = 24;
@@ -60,14 +64,26 @@ class RollingUpgradeIT {
     /** The node that has run longest coordinates. Both have the same application version, or the old one would be given no shards. */
     @Test
     void aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther() throws Exception {
-        prepare(EarlierRelease.stored(LAST_RELEASE, folder), postgres());
+        replaceOneNode(LAST_RELEASE);
+    }
+
+    @Test
+    @Repeats({"RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther", "NodeEntryTest"})
+    void aNewNodeReplacesOneOfTheReleaseBeforeButMayBringNoMigration() throws Exception {
+        replaceOneNode(BEFORE_MIGRATIONS);
+    }
+
+    private void replaceOneNode(String release) throws Exception {
+        prepare(EarlierRelease.stored(release, folder), postgres());
         businesses = Stream.concat(businesses.stream(), Stream.of(Bank.SOURCES.jar(folder)))
                 .toList();
         var old = launch(earlier.jar());
         old.awaitReady();
         bookAndAssign();
         upgradeTheSchema();
-        refuseAMigration();
+        if (release.equals(BEFORE_MIGRATIONS)) {
+            refuseAMigration();
+        }
         var upgraded = launch(NodeProcess.JAR);
         underLoad(() -> {
             upgraded.awaitReady();
@@ -108,17 +124,19 @@ class RollingUpgradeIT {
         upgradeThreeNodes();
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {BEFORE_MIGRATIONS, LAST_RELEASE})
     @TakesMinutes
-    void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnCassandra() throws Exception {
-        prepare(EarlierRelease.stored(LAST_RELEASE, folder), cassandra());
+    void nothingIsLostOrDoubledInAnUpgradeFromAStoredReleaseOnCassandra(String release) throws Exception {
+        prepare(EarlierRelease.stored(release, folder), cassandra());
         upgradeThreeNodes();
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {BEFORE_MIGRATIONS, LAST_RELEASE})
     @TakesMinutes
-    void nothingIsLostOrDoubledInAnUpgradeFromTheLastReleaseOnPostgres() throws Exception {
-        prepare(EarlierRelease.stored(LAST_RELEASE, folder), postgres());
+    void nothingIsLostOrDoubledInAnUpgradeFromAStoredReleaseOnPostgres(String release) throws Exception {
+        prepare(EarlierRelease.stored(release, folder), postgres());
         upgradeThreeNodes();
     }
 
