@@ -66,6 +66,9 @@ class FlowSimulationTest {
     private static final int SEEDS = 25;
     private static final int MOST_STEPS = 12;
     private static final Duration PERIOD = Duration.ofMinutes(10);
+    /** A start and its call wait for writes, which may be 50 seconds late, several times over. */
+    private static final Duration LATENESS = Duration.ofMinutes(3);
+
     private static final Model MODEL = RehearsalModel.model(List.of(Gated.class));
     private static final List<Event<Hit>> VERBS = List.of(
             $.Tally.hit, $.Tally.hit, $.Tally.dozed, $.Tally.attempted, $.Tally.toggled, $.Tally.sweep, $.Tally.sweep);
@@ -118,7 +121,7 @@ class FlowSimulationTest {
     @Test
     @Simulator
     void limitsHoldWhenAPausedNodeIsResumed() {
-        Seeds.first(SEEDS * 3 / 4, 948078470).forEach(seed -> new Life(seed).play(true));
+        Seeds.first(SEEDS * 3 / 4, 948078470, 1448201761, 1561443807).forEach(seed -> new Life(seed).play(true));
     }
 
     @Test
@@ -139,6 +142,9 @@ class FlowSimulationTest {
 
         private final Set<String> executing = new HashSet<>();
         private final Set<String> begun = new HashSet<>();
+        /** The runs that a pause may have stopped between their start, which the throttle has counted, and their call. */
+        private final Set<String> underWay = new HashSet<>();
+
         private final List<Instant> throttledStarts = new ArrayList<>();
         /** The numbers that a batch has written without recording the step, by the keys of their writes. */
         private final Map<StepKey, Long> unrecorded = new HashMap<>();
@@ -146,6 +152,7 @@ class FlowSimulationTest {
         private final List<Long> mayRepeat = new ArrayList<>();
 
         private boolean paused;
+        private Instant pausedAt = Instant.MIN;
 
         Life(long seed) {
             dice = new Dice(seed);
@@ -208,12 +215,22 @@ class FlowSimulationTest {
         private void togglePause() {
             node.advance(paused ? PERIOD.multipliedBy(3) : Duration.ZERO);
             paused = !paused;
+            if (paused) {
+                pausedAt = node.now();
+                runs.values().forEach(run -> noteIfUnderWay(run, pausedAt));
+            }
             int kind = random.nextInt(3);
             node.setPaused(paused && kind == 0);
             node.setPausesStale(paused && kind == 1);
             node.setPaused(MODEL.rules().stream().map(RuleModel::name).toList(), paused && kind == 2, null);
             if (paused && (kind == 0 || random.nextBoolean())) {
                 node.crash();
+            }
+        }
+
+        private void noteIfUnderWay(RunRecord run, Instant at) {
+            if (run.state() == RunState.RUNNING && at.isBefore(pausedAt.plus(LATENESS))) {
+                underWay.add(run.id());
             }
         }
 
@@ -270,6 +287,9 @@ class FlowSimulationTest {
                         stepped.steps().forEach(step -> recorded(stepped.run(), step, at));
                     }
                 }
+                if (paused) {
+                    runs.values().forEach(run -> noteIfUnderWay(run, at));
+                }
                 checkLimits();
             }
         }
@@ -284,6 +304,7 @@ class FlowSimulationTest {
             runs.put(run.id(), run);
             if (run.state() != RunState.RUNNING) {
                 executing.remove(run.id());
+                underWay.remove(run.id());
             }
         }
 
@@ -307,7 +328,8 @@ class FlowSimulationTest {
             begun.add(run.id());
             if (run.state() == RunState.RUNNING
                     && executing.add(run.id())
-                    && run.rule().equals("Gated.throttled")) {
+                    && run.rule().equals("Gated.throttled")
+                    && !underWay.contains(run.id())) {
                 throttledStarts.add(at);
             }
         }
@@ -344,10 +366,9 @@ class FlowSimulationTest {
             assertThat(FlowPermitsTest.rowsOf(store, Simulation.SHAPE.shards()))
                     .as("rows that are left")
                     .isEmpty();
-            // A call waits for writes, which may be 50 seconds late, several times over.
             for (int i = 2; i < throttledStarts.size() && !dice.clocksJump(); i++) {
                 assertThat(Duration.between(throttledStarts.get(i - 2), throttledStarts.get(i)))
-                        .isGreaterThan(PERIOD.minusMinutes(3));
+                        .isGreaterThan(PERIOD.minus(LATENESS));
             }
             var newest = of("debounced")
                     .collect(Collectors.toMap(RunRecord::subject, Function.identity(), (_, later) -> later));
