@@ -127,7 +127,6 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(8)
-    @Repeats("RollingUpgradeIT#aNewNodeReplacesOneOfTheLastReleaseAndEachCoordinatesTheOther")
     void nodesAreRestartedInTurn() throws IOException {
         underLoad("rolling", () -> {
             for (int i = 0; i < TURNS; i++) {
