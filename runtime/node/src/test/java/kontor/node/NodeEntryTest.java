@@ -37,4 +37,12 @@ class NodeEntryTest {
                 .hasFieldOrPropertyWithValue("code", "KON-1210")
                 .hasMessageContaining("this release has a migration, and b:1 runs a version of Kontor before 0.4.0");
     }
+
+    @Test
+    void soIsACompositeIndex() {
+        var indexed = model(Choir.then("").edit("@Noun public", "@Noun @IndexedBy({\"voice\", \"fee\"}) public"));
+
+        assertThatThrownBy(() -> NodeEntry.requireUpgrade(indexed, List.of(EARLIER)))
+                .hasMessageContaining("this release has an @IndexedBy");
+    }
 }

@@ -14,9 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A test that only {@code --long} runs because it repeats others names tests that every build runs. */
 class RepeatsTest {
     private static final Pattern REPEATS = Pattern.compile("(?m)^ *@Repeats\\(([^)]*)\\)");
-    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
     private static final Pattern LEFT_OUT =
-            Pattern.compile("(?m)^ *@(Repeats|TakesMinutes|EnabledIfSystemProperty|Disabled)\\b");
+            Pattern.compile("(?m)^ *@(Repeats|TakesMinutes|EnabledIf\\w*|Disabled\\w*)\\b");
 
     private static final String KEPT = """
             class KeptTest {
@@ -31,8 +30,8 @@ class RepeatsTest {
     private static List<String> missing(Map<String, String> sources) {
         return sources.values().stream()
                 .flatMap(text -> REPEATS.matcher(text).results())
-                .flatMap(annotation -> QUOTED.matcher(annotation.group(1)).results())
-                .map(name -> name.group(1))
+                .flatMap(annotation -> Stream.of(annotation.group(1).split(",", -1)))
+                .map(name -> name.replaceAll("[{}\"\\s]", ""))
                 .filter(name -> !runs(List.of(name.split("#", 2)), sources))
                 .toList();
     }
@@ -66,7 +65,7 @@ class RepeatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"GoneTest", "KeptTest#renamed", "KeptTest#slow", "AgainTest"})
+    @ValueSource(strings = {"GoneTest", "KeptTest#renamed", "KeptTest#slow", "AgainTest", ""})
     void aTestThatIsGoneOrLeftOutIsFound(String name) {
         var again = "@Repeats({\"KeptTest\", \"KeptTest#quick\", \"" + name + "\"})\nclass AgainTest {}";
 

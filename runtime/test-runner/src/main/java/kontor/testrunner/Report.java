@@ -73,12 +73,15 @@ final class Report {
         }
     }
 
-    /** Adds the times of the classes that have passed. One that was skipped or has failed did only a part of its work. */
+    /** Adds the times of the classes, and 0 for those that were skipped. One that has failed did only a part of its work. */
     void addTimesTo(Times times) {
-        classes.stream()
-                .filter(ended -> !ended.result().hasFailed() && ended.result().passed() > 0)
-                .forEach(ended -> times.put(
-                        ended.test(), ended.batch().tier(), ended.result().time()));
+        for (var ended : classes) {
+            var result = ended.result();
+            if (!result.hasFailed()) {
+                long seconds = result.passed() == 0 ? 0 : result.time().toSeconds() + 1;
+                times.put(ended.test(), ended.batch().tier(), seconds);
+            }
+        }
     }
 
     boolean hasFailures() {

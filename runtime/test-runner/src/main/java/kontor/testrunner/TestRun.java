@@ -65,6 +65,7 @@ record TestRun(Path root, Options options, PrintStream out) {
     }
 
     private int run(List<Batch> batches, FailedClasses failed, Path reports) throws IOException, InterruptedException {
+        var measured = new Times(root.resolve(Times.MEASURED));
         var report = new Report(
                 out,
                 failed,
@@ -79,7 +80,10 @@ record TestRun(Path root, Options options, PrintStream out) {
             throw e;
         }
         report.printSummary();
-        keepTimes(report);
+        if (options.measures()) {
+            report.addTimesTo(measured);
+            measured.write();
+        }
         if (options.partition().count() > 1) {
             out.printf(
                     "This was partition %d of %d.%n",
@@ -90,14 +94,6 @@ record TestRun(Path root, Options options, PrintStream out) {
             out.println("To repeat only the classes that failed: ./kontor test --failed");
         }
         return report.hasFailures() && !options.ignoresFailures() ? 1 : 0;
-    }
-
-    private void keepTimes(Report report) throws IOException {
-        if (options.measures()) {
-            var measured = new Times(root.resolve(Times.MEASURED));
-            report.addTimesTo(measured);
-            measured.write();
-        }
     }
 
     private int explore(List<Batch> batches, Duration time, Path reports) throws IOException, InterruptedException {
@@ -135,7 +131,7 @@ record TestRun(Path root, Options options, PrintStream out) {
             case DEFAULT ->
                 "To run the rest (all fixed seeds, whole nodes, PostgreSQL, Cassandra, S3, browser, Gradle, clusters):"
                         + " ./kontor setup && ./kontor test --integration";
-            case INTEGRATION -> "To run the rest (checks, unit, simulator and example tests): ./kontor test";
+            case INTEGRATION -> "To run the rest (checks, unit and example tests): ./kontor test";
             case ALL, FAILED -> "To run what a change must pass, with the linters: .ci/run";
         };
     }

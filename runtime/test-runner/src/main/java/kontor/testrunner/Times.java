@@ -1,9 +1,9 @@
 package kontor.testrunner;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,9 @@ final class Times {
     /** Reads a table. A missing file is an empty one. */
     Times(Path file) throws IOException {
         this.file = file;
-        var text = Files.exists(file) ? Files.readString(file).replace("\uFEFF", "") : "";
+        var text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
         int number = 0;
-        for (var line : text.lines().map(String::strip).toList()) {
+        for (var line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
             number++;
             if (!line.isEmpty() && !line.startsWith("#")) {
                 read(number, line);
@@ -64,18 +64,19 @@ final class Times {
         return byClass.computeIfAbsent(id, _ -> new EnumMap<>(Tier.class));
     }
 
-    /** Returns the seconds to expect. For a tier without a measurement, that is the longest of the others. */
+    /** Returns the seconds to expect. For a tier without a measurement, that is the longest of those that have run the class. */
     long of(TestClass test, Tier tier) {
         var row = byClass.getOrDefault(test.id(), Map.of());
-        return row.getOrDefault(tier, row.values().stream().max(Long::compare).orElse(UNMEASURED));
+        var elsewhere = row.values().stream().filter(seconds -> seconds > 0).max(Long::compare);
+        return row.getOrDefault(tier, elsewhere.orElse(UNMEASURED));
     }
 
     int classes() {
         return byClass.size();
     }
 
-    void put(TestClass test, Tier tier, Duration time) {
-        row(test.id()).put(tier, Math.max(1, Math.ceilDiv(time.toMillis(), 1000)));
+    void put(TestClass test, Tier tier, long seconds) {
+        row(test.id()).put(tier, seconds);
     }
 
     void putAll(Times newer) {

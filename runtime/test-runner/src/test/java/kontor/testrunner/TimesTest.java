@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,7 +40,7 @@ class TimesTest {
         var file = folder.resolve("times.txt");
         var written = new Times(file);
         for (int i = 0; i < 100; i++) {
-            written.put(numbered(random.nextInt(50)), anyTier(), Duration.ofMillis(random.nextInt(90_000_000)));
+            written.put(numbered(random.nextInt(50)), anyTier(), random.nextInt(90_000));
         }
         written.write();
         Files.writeString(
@@ -63,6 +62,14 @@ class TimesTest {
         assertThat(List.of(Tier.values()))
                 .map(tier -> times.of(numbered(1), tier))
                 .containsExactly(3L, 20L, 20L);
+    }
+
+    @Test
+    void aClassThatOnlyTheLongTierRunsWeighsNothingInTheOthersButAMinuteThere() throws IOException {
+        var times = new Times(Files.writeString(folder.resolve("times.txt"), "- 0 - runtime/a a.Number1Test"));
+
+        assertThat(times.of(numbered(1), Tier.INTEGRATION)).isZero();
+        assertThat(times.of(numbered(1), Tier.LONG)).isEqualTo(60);
     }
 
     @Test

@@ -21,9 +21,8 @@ import java.util.stream.Collectors;
  * @param libraries the class path on which its authors compile
  */
 record EarlierRelease(Path jar, List<Path> libraries) {
-    // Its launcher builds the installation before it executes a command. Its stripe-java is not an approved release,
-    // and the approved one
-    // lacks setHttpClient.
+    // Its launcher builds the installation before it executes a command.
+    // Its stripe-java is not an approved release, and the approved one lacks setHttpClient.
     private static final String BUILD = """
             set -e
             git -C "$1" archive -o "$PWD/sources.tar" "$2"
