@@ -70,7 +70,7 @@ final class CassandraConfig {
             sasi_indexes_enabled: false
             read_request_timeout: 10s
             range_request_timeout: 20s
-            write_request_timeout: 25s
+            write_request_timeout: 10s
             cas_contention_timeout: 10s
             request_timeout: 20s
             concurrent_reads: 16

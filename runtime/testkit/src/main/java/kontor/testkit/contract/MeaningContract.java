@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import kontor.kernel.entity.EntityState;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.Store.Scored;
@@ -172,11 +173,13 @@ public interface MeaningContract extends StoreUnderTest {
             writes.add(store().write(created("t" + i, "{'id':'t','views':" + i + ",'tags':['n" + i % 1500 + "']}", 1)));
         }
         writes.forEach(this::got);
-        writes.clear();
-        for (int i = 0; i < 3_000; i++) {
-            writes.add(store().embed("Thing", "t" + i, 1, vector(10_000 - i, i)));
+        // A few at a time, because a busy server gives up the writes that have queued behind the indexing of vectors.
+        for (int first = 0; first < 3_000; first += 20) {
+            IntStream.range(first, first + 20)
+                    .mapToObj(i -> store().embed("Thing", "t" + i, 1, vector(10_000 - i, i)))
+                    .toList()
+                    .forEach(this::got);
         }
-        writes.forEach(this::got);
         assertThat(ids(nearest(where("{'views':{'$gte':2990}}"), 3, 1, 0))).containsExactly("t2990", "t2991", "t2992");
         assertThat(ids(nearest(where("{'tags':{'$contains':'n1499'}}"), 10, 1, 0)))
                 .containsExactly("t1499", "t2999");
