@@ -26,6 +26,8 @@ import kontor.examples.vocabulary.Payout;
 import kontor.examples.vocabulary.Person;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.Task;
+import kontor.seeds.Repeats;
+import kontor.testkit.Rehearsal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -122,22 +124,43 @@ class CrashTest {
     }
 
     @Test
+    void aPurchaseIsPaidOnce() {
+        assertPaidOnce(bought().afterCrashAtEveryStep()
+                .thenCreates($.License, license -> license.status() == License.Status.ACTIVE));
+    }
+
+    @Test
+    void aPurchaseEndsAfter30Days() {
+        assertPaidOnce(expired(bought()));
+    }
+
+    // It crashes at every step of each day's schedules too.
+    @Test
+    @Repeats({"CrashTest#aPurchaseIsPaidOnce", "CrashTest#aPurchaseEndsAfter30Days"})
     void aPurchaseIsPaidOnceAndEndsAfter30Days() {
-        rehearse()
+        assertPaidOnce(expired(bought().afterCrashAtEveryStep()));
+    }
+
+    private static Rehearsal bought() {
+        return rehearse()
                 .given($.Creator, ADA)
                 .given($.Person, BOB)
                 .given($.Content, published("c-1", "9.99"))
-                .when($.Purchase.initiated, purchase("p-1", "c-1", "bob", "9.99"))
-                .afterCrashAtEveryStep()
-                .thenCreates($.License, license -> license.status() == License.Status.ACTIVE)
+                .when($.Purchase.initiated, purchase("p-1", "c-1", "bob", "9.99"));
+    }
+
+    private static Rehearsal expired(Rehearsal bought) {
+        return bought.thenCreates($.License, license -> license.status() == License.Status.ACTIVE)
                 .after(days(30))
-                .thenUpdates($.License, license -> license.status() == License.Status.EXPIRED)
-                .thenNothingFails()
-                .then(world -> {
-                    assertThat(world.entity($.Content, "c-1").purchases()).isEqualTo(1);
-                    assertThat(world.entity($.Payout, "p-1").status()).isEqualTo(Payout.Status.PAID);
-                    assertThat(mails(world)).containsExactly("purchase-confirmation to bob@example.com");
-                });
+                .thenUpdates($.License, license -> license.status() == License.Status.EXPIRED);
+    }
+
+    private static void assertPaidOnce(Rehearsal story) {
+        story.thenNothingFails().then(world -> {
+            assertThat(world.entity($.Content, "c-1").purchases()).isEqualTo(1);
+            assertThat(world.entity($.Payout, "p-1").status()).isEqualTo(Payout.Status.PAID);
+            assertThat(mails(world)).containsExactly("purchase-confirmation to bob@example.com");
+        });
     }
 
     @Test

@@ -12,7 +12,7 @@ import kontor.node.process.Chaos;
 
 /** Edits a file under {@code kontor dev} repeatedly (twenty times with {@code --long}), and counts the class loaders that stay in its heap. */
 record Reloads(String file) implements PageReader.Detour {
-    private static final int EDITS = Chaos.size(5, 20);
+    private static final int EDITS = Chaos.size(3, 20);
     private static final Pattern LOADERS =
             Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +kontor.node.ReleaseClassLoader$");
 
