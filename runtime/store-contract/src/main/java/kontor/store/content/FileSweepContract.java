@@ -96,6 +96,18 @@ public abstract class FileSweepContract {
         return due;
     }
 
+    /** Returns an empty queue that has been in use, so that the first append of an upload is its file. */
+    private static SweepQueue used(JournalStore store) {
+        var queue = new SweepQueue(store.plain());
+        queue.add("earlier");
+        take(queue);
+        return queue;
+    }
+
+    private static DocumentVersions<SweepQueue.Batch> entries(JournalStore store) {
+        return new DocumentVersions<>(store.plain(), JournalName.FILE_SWEEP.of("0"), SweepQueue.Batch.class);
+    }
+
     private static <T> CompletableFuture<T> begin(Supplier<T> work) {
         return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
     }
@@ -135,7 +147,7 @@ public abstract class FileSweepContract {
     void aSlowUploadThatTakesASweptNumberHidesNoLaterFile() {
         try (var one = empty();
                 var other = again()) {
-            var queue = new SweepQueue(other.plain());
+            var queue = used(other);
             Runnable overtake = () -> {
                 Stream.of("first", "second").forEach(queue::add);
                 take(queue);
@@ -152,14 +164,33 @@ public abstract class FileSweepContract {
     void aSlowUploadStaysQueuedIfASweepDeletesItsNumberUnread() {
         try (var one = empty();
                 var other = again()) {
-            var queue = new SweepQueue(other.plain());
-            var entries = new DocumentVersions<>(other.plain(), JournalName.FILE_SWEEP.of("0"), SweepQueue.Batch.class);
+            var queue = used(other);
+            var entries = entries(other);
+            long first = entries.highest() + 1;
             Runnable overtake = () -> {
                 Stream.of("first", "second").forEach(queue::add);
-                entries.deleteUpTo(1);
+                entries.deleteUpTo(first);
             };
 
-            new SweepQueue(withSlowAppend(one.plain(), overtake, () -> entries.deleteUpTo(2))).add("slow");
+            new SweepQueue(withSlowAppend(one.plain(), overtake, () -> entries.deleteUpTo(first + 1))).add("slow");
+
+            assertThat(take(queue)).containsExactly("slow");
+        }
+    }
+
+    @Test
+    void aSlowUploadStaysQueuedIfTwoSweepsDeleteTheNewestNumberBeforeAndAfterIt() {
+        try (var one = empty();
+                var other = again()) {
+            var queue = used(other);
+            var entries = entries(other);
+            long first = entries.highest() + 1;
+            Runnable overtake = () -> {
+                queue.add("first");
+                take(queue);
+            };
+
+            new SweepQueue(withSlowAppend(one.plain(), overtake, () -> entries.deleteUpTo(first))).add("slow");
 
             assertThat(take(queue)).containsExactly("slow");
         }

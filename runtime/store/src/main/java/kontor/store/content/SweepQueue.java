@@ -19,6 +19,7 @@ import kontor.kernel.message.Wire;
 import kontor.store.journal.PlainJournal;
 import kontor.store.spi.DocumentVersions;
 import kontor.store.spi.JournalName;
+import kontor.store.spi.Journals;
 
 /**
  * The files that the sweep still has to look at, by the time at which it is to look. There is one queue for each of a few delays, so each is
@@ -30,6 +31,7 @@ final class SweepQueue {
 
     private static final int BATCH = 500;
     private static final int PAGE = 20;
+    private static final Batch NOTHING = new Batch(Instant.EPOCH, List.of());
 
     private final PlainJournal journal;
     private final Coalescer<String, String> additions;
@@ -76,7 +78,7 @@ final class SweepQueue {
                         now,
                         inspection);
                 next = page.get(due.size() - 1).sequence() + 1;
-                queue(level).deleteUpTo(next - 1);
+                drop(level, next - 1, due.getLast(), ends.get(level));
             }
         }
     }
@@ -101,31 +103,33 @@ final class SweepQueue {
         return Duration.ofMinutes((1L << level) / 2);
     }
 
-    private void append(int level, Batch batch) {
-        long number = appendAfter(queue(level).highest(), level, batch);
-        // The number may have been free only because a sweep has deleted it, and that sweep may delete it again.
-        if (!isLast(level, number)) {
-            appendAfter(last(level), level, batch);
-        }
-    }
-
-    private long appendAfter(long last, int level, Batch batch) {
+    /** Deletes inspected entries. A level keeps a newest entry, by which a writer knows the numbers that were never used. */
+    private void drop(int level, long upTo, Batch batch, long end) {
         var queue = queue(level);
-        long number = last + 1;
-        while (!queue.tryWrite(number, batch)) {
-            number = Math.max(number, queue.highest()) + 1;
+        boolean isKept = upTo == end && batch.files().isEmpty();
+        if (upTo == end && !isKept) {
+            queue.tryWrite(end + 1, NOTHING);
         }
-        return number;
+        queue.deleteUpTo(isKept ? upTo - 1 : upTo);
     }
 
-    // On Cassandra, reusing a number lowers the highest one, so only the entries show what came after it.
-    private boolean isLast(int level, long number) {
-        var entries = journal.read(queue(level).name(), number, Long.MAX_VALUE, 2);
-        return queue(level).highest() == number
-                && await(entries).stream()
-                        .map(PlainJournal.Entry::sequence)
-                        .toList()
-                        .equals(List.of(number));
+    // A number may be free only because one sweep has deleted it, and another may delete it again, unread. That cannot
+    // have happened while the entry before it is still there.
+    private void append(int level, Batch batch) {
+        var queue = queue(level);
+        while (true) {
+            var newest = Journals.newest(journal, queue.name(), 0).orElse(null);
+            if (newest == null) {
+                queue.tryWrite(queue.highest() + 1, NOTHING);
+            } else if (queue.tryWrite(newest.sequence() + 1, batch) && isStored(newest)) {
+                return;
+            }
+        }
+    }
+
+    private boolean isStored(PlainJournal.Entry entry) {
+        return await(journal.read(entry.actor(), entry.sequence(), entry.sequence(), 1)).stream()
+                .anyMatch(stored -> stored.writer().equals(entry.writer()));
     }
 
     /** Returns the last number that a level has used, also if the store's highest number was lowered. */
