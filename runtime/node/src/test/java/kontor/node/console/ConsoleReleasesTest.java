@@ -27,6 +27,8 @@ class ConsoleReleasesTest {
             stage.operator().wake(run);
             Choir.join(stage.operator(), "bob");
             assertThat(page.locator("main")).containsText("Choir.greet: 0 move, 1 stay");
+            // The report is stored a moment before the node runs the release, and the page may have asked in between.
+            assertThat(page.locator("tr:has(strong:text('current'))")).containsText(newest);
 
             page.locator("tr:has-text('retained for its runs') a").click();
             assertThat(page.locator("tbody")).containsText("Choir.greet");
