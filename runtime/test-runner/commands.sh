@@ -54,7 +54,7 @@ scope_of_exploration() {
 
 # Sets scope, patterns, properties and maven_options.
 parse_test_options() {
-    local wanted="" implied=default explores="" splits=""
+    local wanted="" implied=default explores="" splits="" saves=""
     while [[ $# -gt 0 ]]; do
         case "$1" in
             -h | --help) test_usage && exit ;;
@@ -66,7 +66,7 @@ parse_test_options() {
                 # A timeout of the user's comes later in the list, and wins.
                 implied=all properties=(-Dkontor.chaos=long -Dkontor.test.timeout=2h ${properties[@]+"${properties[@]}"})
                 ;;
-            --save-times) refuse "--save-times takes no other option. Run the tests first, and then ./kontor test --save-times." ;;
+            --save-times) saves=true ;;
             --explore=* | --partition=*) set -- "" "${1%%=*}" "${1#*=}" "${@:2}" ;;
             --explore | --partition)
                 [[ "${2:-}" == [0-9]* ]] || refuse "$1 was given \"${2:-}\"; write it like --explore 20m or --partition 1/2"
@@ -94,6 +94,7 @@ parse_test_options() {
         esac
         shift
     done
+    [[ -z "$saves" ]] || refuse "--save-times takes no other option. Run the tests first, and then ./kontor test --save-times."
     [[ -z "$explores$splits" || ("$wanted" != failed && "$wanted" != quick) ]] ||
         refuse "--$wanted selects tests by the state of this checkout, and does not combine with --explore or --partition"
     [[ -z "$explores" || "${wanted:-$implied}" != default ]] || implied="$(scope_of_exploration)"

@@ -71,6 +71,13 @@ record Answers(JsonNode json) {
                 .toList();
     }
 
+    List<JsonNode> runsOf(String rule) {
+        return json.get("runs")
+                .valueStream()
+                .filter(run -> run.get("rule").asText().equals(rule))
+                .toList();
+    }
+
     /** Returns a line for each value that is gone or altered in later answers. Those may have further rows and fields. */
     List<String> lostIn(Answers later) {
         return json.propertyStream()

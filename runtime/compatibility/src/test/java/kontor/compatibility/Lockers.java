@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import kontor.kernel.model.Json;
 import kontor.node.cli.client.ApiPath;
@@ -39,7 +38,7 @@ record Lockers(NodeClient node, Answers recorded) {
 
         node.post(ApiPath.of("rules", PAUSED, "resume"));
 
-        assertThat(runsOf(PAUSED))
+        assertThat(recorded.runsOf(PAUSED))
                 .hasSize(2)
                 .allSatisfy(run -> assertThat(ended(run).get("state").asText()).isEqualTo("completed"));
         assertThat(uses()).isEqualTo(32);
@@ -50,19 +49,11 @@ record Lockers(NodeClient node, Answers recorded) {
         var cancel = Json.object().put("id", "rent");
         node.post(ApiPath.of("verbs", "CheckoutLink.cancel"), cancel, Map.of(), Duration.ZERO);
 
-        var runs = runsOf("Lockers.rent").stream().map(this::ended).toList();
+        var runs = recorded.runsOf("Lockers.rent").stream().map(this::ended).toList();
 
         assertThat(runs).hasSize(3).allMatch(run -> run.hasNonNull("endedAt"));
         assertThat(runs).anyMatch(run -> run.path("error").toString().contains("the rent was not paid"));
         assertThat(uses()).isEqualTo(102);
-    }
-
-    private List<JsonNode> runsOf(String rule) {
-        return recorded.json()
-                .get("runs")
-                .valueStream()
-                .filter(run -> run.get("rule").asText().equals(rule))
-                .toList();
     }
 
     private JsonNode ended(JsonNode run) {

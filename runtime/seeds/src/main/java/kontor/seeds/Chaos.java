@@ -1,10 +1,10 @@
-package kontor.node.process;
+package kontor.seeds;
 
-/** The extent of the tests of processes. {@code -Dkontor.chaos=long} adds load, repetitions and the long faults. */
+/** The extent of the tests. {@code -Dkontor.chaos=long} adds load, repetitions and the long faults. */
 public final class Chaos {
     static final String PROPERTY = "kontor.chaos";
     static final String LONG = "long";
-    static final boolean IS_LONG = LONG.equals(System.getProperty(PROPERTY));
+    public static final boolean IS_LONG = LONG.equals(System.getProperty(PROPERTY));
 
     private Chaos() {}
 

@@ -4,15 +4,11 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Marks a test that repeats a scenario on a further store, size or release, and so runs only with {@code ./kontor test --long}. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIfSystemProperty(
-        named = "kontor.chaos",
-        matches = "long",
-        disabledReason = "it repeats another test; ./kontor test --long runs it")
+@TakesMinutes
 public @interface Repeats {
     /** The tests that cover its behaviour in every build, each as {@code Class} or {@code Class#method}. The build checks that they do run. */
     String[] value();

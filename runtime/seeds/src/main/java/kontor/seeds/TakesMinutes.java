@@ -1,4 +1,4 @@
-package kontor.node.process;
+package kontor.seeds;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -32,14 +32,7 @@ record GroupRules(List<Rule> rules) {
 
     static GroupRules parse(String text) {
         var rules = new ArrayList<Rule>();
-        int number = 0;
-        for (var line : text.replace("\uFEFF", "").lines().toList()) {
-            number++;
-            var content = line.replaceFirst("#.*", "").strip();
-            if (!content.isEmpty()) {
-                rules.addAll(parseLine(number, content));
-            }
-        }
+        Line.in(text).forEach(line -> rules.addAll(parseLine(line.number(), line.content())));
         return new GroupRules(rules);
     }
 

@@ -48,7 +48,7 @@ record Partition(int number, int count) {
             Map<TestClass, Group> all, Group group, ToLongFunction<TestClass> seconds) {
         return all.keySet().stream()
                 .filter(test -> all.get(test) == group)
-                .sorted(Comparator.comparingLong(seconds).reversed().thenComparing(TestClass::id))
+                .sorted(TestClass.longestFirst(seconds))
                 .toList();
     }
 }

@@ -34,6 +34,7 @@ record Planner(Path root, Options options, FailedClasses failed) {
         for (var entry : kinds.entrySet()) {
             var kind = entry.getKey();
             var module = BuiltModule.read(root, kind.module(), kind.properties());
+            entry.getValue().sort(TestClass.longestFirst(expected));
             batches.add(new Batch(module, kind.group(), entry.getValue(), kind.properties(), options.slots()));
         }
         batches.sort(Comparator.comparing(Batch::group)

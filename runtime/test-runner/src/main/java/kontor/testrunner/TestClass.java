@@ -1,6 +1,8 @@
 package kontor.testrunner;
 
+import java.util.Comparator;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * A class that JUnit can run.
@@ -22,5 +24,9 @@ record TestClass(String module, String name, Set<String> tags) {
     /** Identifies the class in the repository. */
     String id() {
         return module + " " + name;
+    }
+
+    static Comparator<TestClass> longestFirst(ToLongFunction<TestClass> seconds) {
+        return Comparator.comparingLong(seconds).reversed().thenComparing(TestClass::id);
     }
 }

@@ -37,13 +37,7 @@ final class Times {
     Times(Path file) throws IOException {
         this.file = file;
         var text = Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
-        int number = 0;
-        for (var line : text.replace("\uFEFF", "").lines().map(String::strip).toList()) {
-            number++;
-            if (!line.isEmpty() && !line.startsWith("#")) {
-                read(number, line);
-            }
-        }
+        Line.in(text).forEach(line -> read(line.number(), line.content()));
     }
 
     private void read(int number, String line) {

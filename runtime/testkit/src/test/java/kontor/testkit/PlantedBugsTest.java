@@ -1,6 +1,6 @@
 package kontor.testkit;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -96,23 +96,14 @@ class PlantedBugsTest {
     @ParameterizedTest
     @EnumSource(Bug.class)
     void isFoundWithinTheSeedsOfABuild(Bug bug) throws Exception {
-        new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
-            var scenario = switch (bug) {
-                case FORGOTTEN_STEP_KEY, STEP_OF_A_LOST_RUN -> "simulateOlderCallers";
-                default -> bug.name().startsWith("SAGA_") ? "simulateSagas" : "simulate";
-            };
-            var simulate = loader.loadClass(SimulatorTest.class.getName()).getDeclaredMethod(scenario, long.class);
-            simulate.setAccessible(true);
-            assertThatThrownBy(() -> {
-                        for (long i = 0; i < SimulatorTest.SEEDS; i++) {
-                            simulate.invoke(null, (FIRST_SEED.getOrDefault(bug, 0) + i) % SimulatorTest.SEEDS);
-                        }
-                    })
-                    .cause()
-                    .hasMessageStartingWith("seed ")
-                    .hasCauseInstanceOf(AssertionError.class)
-                    .satisfies(found -> System.err.println(
-                            bug + ": " + found.getMessage().lines().findFirst().orElseThrow()));
-        });
+        var scenario = switch (bug) {
+            case FORGOTTEN_STEP_KEY, STEP_OF_A_LOST_RUN -> "simulateOlderCallers";
+            default -> bug.name().startsWith("SAGA_") ? "simulateSagas" : "simulate";
+        };
+
+        var found = new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong)
+                .find(folder, SimulatorTest.class, scenario, FIRST_SEED.getOrDefault(bug, 0), SimulatorTest.SEEDS);
+
+        assertThat(found).hasMessageStartingWith("seed ").hasCauseInstanceOf(AssertionError.class);
     }
 }

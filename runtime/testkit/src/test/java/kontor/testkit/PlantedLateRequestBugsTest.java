@@ -1,7 +1,7 @@
 package kontor.testkit;
 
 import static kontor.testkit.LateRequestsTest.SEEDS;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import kontor.testkit.simulation.PlantedBug;
@@ -21,17 +21,9 @@ class PlantedLateRequestBugsTest {
             shard/EntityCalls    | .plus(route.lead())                     | ''
             """)
     void aPlantedBugIsFound(String file, String right, String wrong, @TempDir Path folder) throws Exception {
-        new PlantedBug(Path.of("../kernel/src/main/java/kontor/kernel", file + ".java"), right, wrong)
-                .plant(folder, loader -> {
-                    var simulate = loader.loadClass(LateRequestsTest.class.getName())
-                            .getDeclaredMethod("simulate", long.class);
-                    simulate.setAccessible(true);
-                    assertThatThrownBy(() -> {
-                                for (long seed = 0; seed < SEEDS; seed++) {
-                                    simulate.invoke(null, seed);
-                                }
-                            })
-                            .hasCauseInstanceOf(AssertionError.class);
-                });
+        var found = new PlantedBug(Path.of("../kernel/src/main/java/kontor/kernel", file + ".java"), right, wrong)
+                .find(folder, LateRequestsTest.class, "simulate", 0, SEEDS);
+
+        assertThat(found).isInstanceOf(AssertionError.class);
     }
 }

@@ -1,7 +1,7 @@
 package kontor.testkit;
 
 import static kontor.testkit.TransactionSimulationTest.SEEDS;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -61,19 +61,11 @@ class PlantedTransactionBugsTest {
     @ParameterizedTest
     @EnumSource(Bug.class)
     void aPlantedBugIsFound(Bug bug, @TempDir Path folder) throws Exception {
-        new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong).plant(folder, loader -> {
-            var life = loader.loadClass(TransactionSimulationTest.class.getName())
-                    .getDeclaredMethod(bug == Bug.PREPARE_WAITS_OUT_OF_ORDER ? "rush" : "simulate", long.class);
-            life.setAccessible(true);
-            assertThatThrownBy(() -> {
-                        for (long seed = 0; seed < SEEDS; seed++) {
-                            life.invoke(null, (seed + FIRST_SEED.getOrDefault(bug, 0)) % SEEDS);
-                        }
-                    })
-                    .cause()
-                    .hasMessageStartingWith("seed ")
-                    .satisfies(found -> System.err.println(
-                            bug + ": " + found.getMessage().lines().findFirst().orElseThrow()));
-        });
+        var scenario = bug == Bug.PREPARE_WAITS_OUT_OF_ORDER ? "rush" : "simulate";
+
+        var found = new PlantedBug(KERNEL.resolve(bug.file + ".java"), bug.right, bug.wrong)
+                .find(folder, TransactionSimulationTest.class, scenario, FIRST_SEED.getOrDefault(bug, 0), SEEDS);
+
+        assertThat(found).hasMessageStartingWith("seed ");
     }
 }

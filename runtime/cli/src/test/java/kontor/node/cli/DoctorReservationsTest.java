@@ -27,6 +27,7 @@ import kontor.node.change.Stage;
 import kontor.node.config.NodeConfig;
 import kontor.node.http.Theatre;
 import kontor.node.move.NodePresence;
+import kontor.seeds.TakesMinutes;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
@@ -34,7 +35,6 @@ import kontor.testkit.postgres.PostgresServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The doctor and the metrics tell a reservation that a crash has left from one that stays. */
@@ -90,7 +90,7 @@ final class DoctorReservationsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     void onCassandra() throws Exception {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

@@ -10,12 +10,12 @@ import kontor.node.change.Stage;
 import kontor.node.cli.CommandLines.Printed;
 import kontor.node.personal.Practice;
 import kontor.node.personal.Practice.Person;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that open a store work on a shared one through its provider. */
@@ -37,7 +37,7 @@ final class SharedStoreCommandsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     void onCassandra() throws Exception {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

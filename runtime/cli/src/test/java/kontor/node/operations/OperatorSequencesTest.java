@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kontor.seeds.Chaos;
 import kontor.seeds.Seeds;
 import kontor.seeds.Simulator;
 import kontor.testkit.postgres.PostgresServer;
@@ -47,7 +48,7 @@ final class OperatorSequencesTest {
     }
 
     static LongStream seeds() {
-        int usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
+        int usual = Chaos.size(SEEDS, LONG_SEEDS);
         return Seeds.first(usual, 1492927078).stream();
     }
 

@@ -19,11 +19,11 @@ import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.node.libraries.Jars;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases with 30 MB of libraries and a JDBC driver, on a running node. */
@@ -100,7 +100,7 @@ class LargeReleaseTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     void anotherNodeLoadsTheReleaseFromCassandra() throws Exception {
         try (var cassandra = CassandraServer.create(folder.resolve("cassandra"))) {
             cassandra.start();

@@ -11,17 +11,17 @@ import kontor.node.change.Operator;
 import kontor.node.change.Sources;
 import kontor.node.change.Stage;
 import kontor.node.webhook.Partner;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A partner of a node on Cassandra, through a rename, a restore and forgetting. */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+@TakesMinutes
 final class PartnersOnCassandraTest {
     private static final Sources CLUB = Sources.of("club", "Club")
             .type("club.Member", "@Noun public record Member(String id, @Personal String name) {}")

@@ -12,17 +12,17 @@ import kontor.node.KontorNode;
 import kontor.node.OpenStore;
 import kontor.node.change.Operator;
 import kontor.node.webhook.Partner;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.FreePorts;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pause of two nodes. */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+@TakesMinutes
 final class PausedOnCassandraTest {
     @TempDir
     Path folder;

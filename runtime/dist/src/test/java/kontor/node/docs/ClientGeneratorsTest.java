@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import kontor.node.TestNode;
 import kontor.node.http.Rentals;
-import kontor.node.process.TakesMinutes;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.tools.TestTools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

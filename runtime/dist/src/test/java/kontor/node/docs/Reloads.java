@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import kontor.node.access.Caller;
-import kontor.node.process.Chaos;
+import kontor.seeds.Chaos;
 
 /** Edits a file under {@code kontor dev} repeatedly (twenty times with {@code --long}), and counts the class loaders that stay in its heap. */
 record Reloads(String file) implements PageReader.Detour {

@@ -18,12 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import kontor.node.change.Operator;
+import kontor.seeds.Chaos;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is killed while a part of a run's branches has ended, a part is at a partner, and a part has not begun. */
 class BranchesKillNineIT {
-    private static final int ITEMS = "long".equals(System.getProperty("kontor.chaos")) ? 1_000 : 100;
+    private static final int ITEMS = Chaos.size(100, 1_000);
     private static final int AT_ONCE = 20;
 
     @TempDir

@@ -7,14 +7,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kontor.node.access.Caller;
+import kontor.seeds.Chaos;
 import kontor.seeds.Repeats;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes and a Cassandra as processes, under load; what can fail fails. */
@@ -79,7 +80,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(2)
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void aNodeStandsStillForLongerThanTheTakeover() throws IOException {
         underLoad("still", () -> freeze(0));
     }
@@ -92,7 +93,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(4)
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void nodesStandStillForMoments() throws IOException {
         underLoad("moments", this::freezeForMoments);
     }
@@ -120,7 +121,7 @@ class ClusterChaosIT extends ClusterUnderLoad {
 
     @Test
     @Order(7)
-    @EnabledIfSystemProperty(named = Chaos.PROPERTY, matches = Chaos.LONG)
+    @TakesMinutes
     void theStoreStandsStill() throws IOException {
         underLoad("frozen", () -> outage(cassandra::freeze, 15, cassandra::thaw));
     }

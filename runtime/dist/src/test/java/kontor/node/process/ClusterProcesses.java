@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kontor.node.history.Nodes;
+import kontor.seeds.Chaos;
 import kontor.testkit.FreePorts;
 
 /**

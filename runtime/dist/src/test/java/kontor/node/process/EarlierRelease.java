@@ -27,7 +27,8 @@ record EarlierRelease(Path jar, List<Path> libraries) {
             set -e
             git -C "$1" archive -o "$PWD/sources.tar" "$2"
             tar xf sources.tar
-            sed -i.old 's|<stripe.version>[^<]*|<stripe.version>31.1.0|' pom.xml
+            stripe=$(grep -o '<stripe.version>[^<]*' "$1/pom.xml")
+            sed -i.old "s|<stripe.version>[^<]*|$stripe|" pom.xml
             sed -i.old '/\\.setHttpClient(/d' runtime/connectors/src/main/java/kontor/connectors/stripe/StripeConnector.java
             KONTOR_BUILD= ./kontor --version
             """;

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import kontor.node.change.Operator;
 import kontor.node.files.Studio;
 import kontor.node.files.Visitor;
+import kontor.seeds.Chaos;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

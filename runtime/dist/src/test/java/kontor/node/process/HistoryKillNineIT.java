@@ -11,6 +11,7 @@ import kontor.node.history.HistoryReader;
 import kontor.node.history.Ledger;
 import kontor.node.history.LoadDriver;
 import kontor.node.history.Nodes;
+import kontor.seeds.Chaos;
 import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kontor.kernel.model.Json;
 import kontor.node.access.Caller;
 import kontor.node.internal.Folders;
+import kontor.seeds.Chaos;
 import kontor.seeds.Seeds;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a continuous backup is killed under load, with and without the loss of its folder. */
 final class LostDiskIT {
-    private static final int ROUNDS = "long".equals(System.getProperty("kontor.chaos")) ? 20 : 3;
+    private static final int ROUNDS = Chaos.size(3, 20);
     private static final int CALLERS = 8;
 
     @TempDir

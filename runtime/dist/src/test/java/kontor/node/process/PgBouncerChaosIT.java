@@ -2,6 +2,7 @@ package kontor.node.process;
 
 import java.io.IOException;
 import java.util.List;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.postgres.PgBouncer;
 import org.junit.jupiter.api.AfterAll;
 

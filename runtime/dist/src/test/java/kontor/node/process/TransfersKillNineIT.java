@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import kontor.node.history.Bank;
 import kontor.node.history.Nodes;
+import kontor.seeds.Chaos;
 import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

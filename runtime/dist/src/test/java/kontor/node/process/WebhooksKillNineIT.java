@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import kontor.kernel.model.Json;
 import kontor.node.webhook.Partner;
 import kontor.node.webhook.Partner.Request;
+import kontor.seeds.TakesMinutes;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -36,9 +36,9 @@ import kontor.node.release.Candidate;
 import kontor.sdk.Business;
 import kontor.seeds.Seeded;
 import kontor.seeds.Seeds;
+import kontor.seeds.TakesMinutes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,7 +90,7 @@ class ExamplesBacktestTest {
 
     /** The last two columns adapt the story's expectation to the edit. */
     @ParameterizedTest
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             saas        | money("99")                | money("109")                              | *99'      | *109'
             marketplace | money("0.85")              | money("0.70")                             | *8\\.49   | *6\\.99
@@ -114,7 +114,7 @@ class ExamplesBacktestTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     @Seeded
     void soDoesAnotherTaxInTheWorkshopWhoseStepPrintsAFile() throws IOException, InterruptedException {
         Story story = node -> {

@@ -13,12 +13,12 @@ import kontor.node.TestNode;
 import kontor.node.http.Client.Answer;
 import kontor.node.webhook.Partner;
 import kontor.node.webhook.Partner.Request;
+import kontor.seeds.TakesMinutes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -81,7 +81,7 @@ class WebhooksOutTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long", disabledReason = "a thousand take 20 s")
+    @TakesMinutes
     void theLastSubscriptionThatFitsCanBeRetriedAndAnotherIsRefused() {
         try (var full = TestNode.start()) {
             var client = new Client(full.url());

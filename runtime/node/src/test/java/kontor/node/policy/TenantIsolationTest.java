@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kontor.node.policy.RandomRequests.Request;
+import kontor.seeds.Chaos;
 import kontor.seeds.SeededTest;
 import kontor.seeds.Seeds;
 import org.junit.jupiter.api.AfterAll;
@@ -39,7 +40,7 @@ class TenantIsolationTest {
     private static final long SEED = 54;
 
     /** Each operation that the caller is not refused outright gets this many requests. */
-    private static final int ROUNDS = "long".equals(System.getProperty("kontor.chaos")) ? 200 : 12;
+    private static final int ROUNDS = Chaos.size(12, 200);
 
     private static TwoTenants one;
     private static TwoTenants other;

@@ -3,6 +3,7 @@ package kontor.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import kontor.seeds.Chaos;
 import kontor.seeds.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class DrawnBusinessesTest {
     @Test
     @kontor.seeds.Simulator
     void everyPromiseHoldsWhereFeaturesMeet() throws IOException {
-        var usual = "long".equals(System.getProperty("kontor.chaos")) ? LONG_SEEDS : SEEDS;
+        var usual = Chaos.size(SEEDS, LONG_SEEDS);
         for (long seed : Seeds.first(usual, 131622098, 86933640).stream().toArray()) {
             var report = simulator.play(seed);
             assertThat(report.broken()).withFailMessage(report::toString).isEmpty();

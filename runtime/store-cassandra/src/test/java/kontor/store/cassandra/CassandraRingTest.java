@@ -20,6 +20,7 @@ import javax.net.ssl.TrustManagerFactory;
 import kontor.kernel.port.Meters;
 import kontor.sdk.KontorException;
 import kontor.seeds.Seeds;
+import kontor.seeds.TakesMinutes;
 import kontor.store.cassandra.CassandraSettings.Credentials;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.CassandraSettings.Tls;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * start on two cores, so this test runs with {@code -Dkontor.chaos=long}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+@TakesMinutes
 @Timeout(600)
 @Tag("slow")
 final class CassandraRingTest {

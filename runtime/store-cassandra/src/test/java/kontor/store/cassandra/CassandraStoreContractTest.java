@@ -10,6 +10,7 @@ import java.util.List;
 import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
+import kontor.seeds.Chaos;
 import kontor.store.contract.SharedStoreContract;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.cassandra.CassandraServer;
@@ -51,7 +52,7 @@ final class CassandraStoreContractTest extends SharedStoreContract {
 
     @Override
     protected int samples(int usual) {
-        return "long".equals(System.getProperty("kontor.chaos")) ? usual : usual / 5;
+        return Chaos.size(usual / 5, usual);
     }
 
     @Test

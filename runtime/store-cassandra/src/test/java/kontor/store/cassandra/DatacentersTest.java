@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import kontor.seeds.TakesMinutes;
 import kontor.store.cassandra.CassandraSettings.Replication;
 import kontor.store.cassandra.cql.Sessions;
 import kontor.testkit.cassandra.CassandraServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store lives in one datacenter. */
@@ -29,7 +29,7 @@ final class DatacentersTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+    @TakesMinutes
     void aNewStoreInTwoDatacentersIsRefusedAndOneThatHasSpreadOpensWithAWarning(@TempDir Path folder) {
         var ring = CassandraServer.ring(folder, List.of("east", "west"), null);
         try (var east = ring.getFirst();

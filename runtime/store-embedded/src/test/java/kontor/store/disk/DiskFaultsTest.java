@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import kontor.seeds.Chaos;
 import kontor.seeds.SeededTest;
 import kontor.seeds.ShortLivedJvm;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the faults are injected with LD_PRELOAD and /proc")
 final class DiskFaultsTest {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFaultsTest.class);
-    private static final int SAMPLE = "long".equals(System.getProperty("kontor.chaos")) ? 0 : 8;
+    private static final int SAMPLE = Chaos.size(8, 0);
 
     @TempDir
     Path folder;

@@ -8,6 +8,7 @@ import kontor.kernel.entity.Tombstone;
 import kontor.kernel.model.NounModel;
 import kontor.kernel.port.Futures;
 import kontor.kernel.port.Meters;
+import kontor.seeds.Chaos;
 import kontor.store.contract.SharedStoreContract;
 import kontor.store.journal.JournalStore;
 import kontor.testkit.contract.ArchiveContract;
@@ -42,7 +43,7 @@ final class PostgresStoreContractTest extends SharedStoreContract {
 
     @Override
     protected int samples(int usual) {
-        return "long".equals(System.getProperty("kontor.chaos")) ? usual : usual / 2;
+        return Chaos.size(usual / 2, usual);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 import kontor.kernel.model.Json;
 import kontor.node.workbook.Workbook;
+import kontor.seeds.Chaos;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A workbook whose texts exceed the heap is read and written. */
 @Tag("slow")
 class WorkbookMemoryTest {
-    private static final int ROWS = "long".equals(System.getProperty("kontor.chaos")) ? 100_000 : 20_000;
+    private static final int ROWS = Chaos.size(20_000, 100_000);
 
     private static String name(int row) {
         var bytes = new byte[20];

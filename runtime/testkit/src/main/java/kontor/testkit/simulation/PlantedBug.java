@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import javax.tools.ToolProvider;
 
 /**
@@ -53,6 +55,31 @@ public record PlantedBug(Path source, String right, String wrong) {
         } finally {
             thread.setContextClassLoader(own);
         }
+    }
+
+    /**
+     * Plants the bug, and returns what the first seed that finds it has thrown. Fails if none does.
+     *
+     * @param scenario a static method of the simulation that plays one seed
+     * @param first where the search begins. It only saves time: all seeds are tried if need be.
+     */
+    public Throwable find(Path folder, Class<?> simulation, String scenario, int first, int seeds) throws Exception {
+        var found = new ArrayList<Throwable>();
+        plant(folder, loader -> {
+            var play = loader.loadClass(simulation.getName()).getDeclaredMethod(scenario, long.class);
+            play.setAccessible(true);
+            try {
+                for (long tried = 0; tried < seeds; tried++) {
+                    play.invoke(null, (first + tried) % seeds);
+                }
+            } catch (InvocationTargetException e) {
+                found.add(Objects.requireNonNull(e.getCause()));
+            }
+        });
+        assertThat(found).as("the failures of %d seeds", seeds).hasSize(1);
+        System.err.println(
+                wrong + ": " + found.getFirst().toString().lines().findFirst().orElseThrow());
+        return found.getFirst();
     }
 
     private void compile(Path folder) throws IOException {

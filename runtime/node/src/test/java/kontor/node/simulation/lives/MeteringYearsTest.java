@@ -24,6 +24,7 @@ import kontor.kernel.where.Filter;
 import kontor.node.Businesses;
 import kontor.node.change.Sources;
 import kontor.node.release.Candidate;
+import kontor.seeds.TakesMinutes;
 import kontor.store.embedded.EmbeddedStore;
 import kontor.store.embedded.Settings;
 import kontor.testkit.simulation.VirtualPurges;
@@ -33,12 +34,11 @@ import kontor.testkit.virtual.Witness;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three years of metering on the embedded store. The sizes go to target/metering-years.csv; -Dkontor.metering.calls sets a day's calls. */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "kontor.chaos", matches = "long")
+@TakesMinutes
 final class MeteringYearsTest {
     private static final int CALLS = Integer.getInteger("kontor.metering.calls", 6);
     private static final int MONTHS = 36;
