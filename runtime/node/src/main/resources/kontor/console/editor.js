@@ -1,11 +1,11 @@
 // The form that creates an entity or changes one.
 
-import { useRef, useState } from "./lib/hooks.js";
+import { useState } from "./lib/hooks.js";
 import { encode, get, patch, post } from "./api.js";
 import { hasUnread } from "./entered.js";
 import { isNumber, text } from "./exact.js";
 import { Fields, blank } from "./form.js";
-import { Dialog, Failure, h, short } from "./ui.js";
+import { Dialog, Failure, h, short, useKey } from "./ui.js";
 
 const same = (a, b) => text(a ?? null) === text(b ?? null);
 const isRecord = (value) => typeof value === "object" && value !== null && !Array.isArray(value) && !isNumber(value);
@@ -22,16 +22,6 @@ const changes = (from, to) => Object.fromEntries(changed(from, to).map((name) =>
 function editable(schema, isNew) {
   const names = Object.keys(schema.properties).filter((name) => isNew || name !== "id");
   return { ...schema, properties: only(schema.properties, names), required: schema.required.filter((name) => name !== "id") };
-}
-
-/** Returns the same idempotency key for the same request, until the node has decided it. */
-function useKey() {
-  const last = useRef(null);
-  const key = (request) => {
-    if (last.current?.request !== request) last.current = { request, key: `console-${crypto.getRandomValues(new Uint32Array(4)).join("-")}` };
-    return last.current.key;
-  };
-  return [key, () => (last.current = null)];
 }
 
 /** Puts this form's changes on top of somebody else's, part by part. Where both differ, it keeps this form's and reports theirs. */

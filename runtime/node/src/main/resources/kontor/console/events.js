@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "./lib/hooks.js";
 import { firstFound, get, post, encode } from "./api.js";
-import { Failure, Json, Page, State, Table, Time, h, link, options, useLoad, usePages } from "./ui.js";
+import { Failure, Json, Page, State, Table, Time, h, link, options, useKey, useLoad, usePages } from "./ui.js";
 import { Gap, eventColumns, eventRow, merge, useStream } from "./overview.js";
 import { parse, text } from "./exact.js";
 import { may } from "./access.js";
@@ -31,11 +31,14 @@ function Send({ open, onClose, first }) {
   const [value, setValue] = useState({});
   const [raw, setRaw] = useState(null);
   const [state, setState] = useState({});
+  // The key outlasts the answer, which may come between the two clicks of a double click.
+  const [key, forget] = useKey();
   const schema = data?.all[type];
   // These run before the browser takes more input, which a later effect would discard.
   useLayoutEffect(() => {
     if (open && !box.current.open) box.current.showModal();
     if (!open && box.current.open) box.current.close();
+    forget();
   }, [open]);
   useLayoutEffect(() => {
     if (schema) setValue(blank(schema, data.all));
@@ -46,11 +49,15 @@ function Send({ open, onClose, first }) {
     event.preventDefault();
     try {
       const body = raw === null ? value : parse(raw);
-      const answer = await post("/events", { type, data: body }, { Prefer: "wait=2" });
+      const answer = await post("/events", { type, data: body }, { Prefer: "wait=2", "Idempotency-Key": key(text([type, body])) });
       setState({ answer });
     } catch (failure) {
       setState({ error: failure });
     }
+  };
+  const another = () => {
+    forget();
+    setState({});
   };
   return h(
     "dialog",
@@ -75,6 +82,7 @@ function Send({ open, onClose, first }) {
         h("button", { class: "primary", disabled: !schema }, "Send"),
         h("button", { type: "button", disabled: !schema, onClick: () => setRaw(raw === null ? text(value, 2) : null) }, raw === null ? "As JSON" : "As form"),
         h("button", { type: "button", onClick: onClose }, "Close"),
+        h("button", { type: "button", disabled: !state.answer && !state.error, title: "Lets Send post the same data as a new event", onClick: another }, "New event"),
       ),
     ),
   );

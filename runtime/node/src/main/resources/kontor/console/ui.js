@@ -228,3 +228,13 @@ export function Action({ label, title, run, kind = "", ask }) {
     h(Failure, { error: state.error }),
   );
 }
+
+/** Returns the same idempotency key for the same request, until its second function is called. */
+export function useKey() {
+  const last = useRef(null);
+  const key = (request) => {
+    if (last.current?.request !== request) last.current = { request, key: `console-${crypto.getRandomValues(new Uint32Array(4)).join("-")}` };
+    return last.current.key;
+  };
+  return [key, () => (last.current = null)];
+}

@@ -36,12 +36,15 @@ class ConsoleFirstLookTest {
             page.getByRole(AriaRole.DIALOG).getByLabel("Type").selectOption("Customer.signup");
             field(page, "id").fill("c-1");
             field(page, "email").fill("ada@example.com");
-            Find.button(page, "Send").click();
+            Find.button(page, "Send").dblclick();
             assertThat(page.getByRole(AriaRole.STATUS).filter(hasText("Accepted:")))
                     .isVisible();
+            // A slow second click comes after the answer, and must be the same event too.
+            page.waitForResponse("**/events", () -> Find.button(page, "Send").click());
 
             window.go("");
             var signup = page.getByRole(AriaRole.ROW).filter(hasText("Customer.signup"));
+            assertThat(signup).hasCount(1);
             assertThat(signup.locator(".state")).hasText("completed");
             assertThat(page.getByText("Nothing has happened here yet")).hasCount(0);
             assertThat(page.evaluate(GAP))
