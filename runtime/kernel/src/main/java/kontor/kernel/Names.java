@@ -31,9 +31,12 @@ public final class Names {
     /** The start of the sources of webhooks' messages. */
     public static final String WEBHOOK_SOURCE = "urn:kontor:webhook:";
 
+    /** The prefix of the rules that every node has. */
+    public static final String BUILT_IN_RULES = "BuiltIn.";
+
     /** The prefix of the rules of subscriptions. */
     public static final String SUBSCRIPTION_RULES = "BuiltIn.Webhooks.";
-    /** The prefix of the rules that look for disputes and unmatched payments. */
+    /** The prefix of the rules that compare the books with Stripe. */
     public static final String RECONCILIATION_RULES = "BuiltIn.Reconciliation.";
 
     /** The rule that forwards events to subscriptions. */

@@ -197,7 +197,7 @@ public final class Rehearsal {
         return add(new StoryEvent.Paying(action));
     }
 
-    /** Also runs the daily searches for disputes and unmatched payments, as a node does. */
+    /** Also runs the daily searches for disputes, refunds and unmatched payments, as a node does. */
     public Rehearsal withReconciliation() {
         playedModel = model;
         played = null;

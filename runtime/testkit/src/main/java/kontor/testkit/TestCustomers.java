@@ -1,5 +1,6 @@
 package kontor.testkit;
 
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
 import kontor.sdk.builtin.$;
@@ -7,6 +8,7 @@ import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Payment.DisputeOutcome;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.Refund;
 import kontor.virtual.VirtualStripe;
 
 /** Plays customers and Stripe at one moment of a rehearsal. A {@code link} is the id of a {@link CheckoutLink}. */
@@ -29,6 +31,9 @@ public final class TestCustomers {
 
     /** Changes a customer's default payment method, as when a card expires. */
     public void setPaymentMethod(String customer, TestPaymentMethod method) {
+        if (method == TestPaymentMethod.TRANSFER) {
+            throw new AssertionError("a bank transfer cannot be saved; choose it on the page, with whenPays or pay");
+        }
         stripe.setDefault(customer, method.atStripe());
     }
 
@@ -66,6 +71,34 @@ public final class TestCustomers {
         return isAccepted;
     }
 
+    /** Sends the money of a {@link TestPaymentMethod#TRANSFER}. The link's next poll finds it, or {@link #report} does. */
+    public void transfer(String link) {
+        if (!stripe.receiveTransfer(link, playthrough.now())) {
+            throw new AssertionError("the link '" + link + "' awaits no bank transfer; pay it with TRANSFER first");
+        }
+    }
+
+    /**
+     * Refunds a payment as staff do in Stripe's Dashboard. No webhook arrives: the node learns of it from {@code $.Payment.check}, when it next
+     * needs the payment's balance, or within a day in a story that has {@link Rehearsal#withReconciliation}.
+     */
+    public void refundAtStripe(String payment, BigDecimal amount) {
+        stripe.refundByStaff(intentOf(payment), amount, playthrough.now());
+    }
+
+    /** Lets the bank send the money of the {@code Refund} with this id back. The node learns of it as of {@link #refundAtStripe}. */
+    public void failRefund(String refund) {
+        stripe.failRefund(world().find($.Refund, refund)
+                .map(Refund::reference)
+                .orElseThrow(() -> new AssertionError("Stripe has made no refund '" + refund + "'")));
+    }
+
+    /** Opens an inquiry about a payment, and tells the node. A later {@link #dispute} turns it into a chargeback. */
+    public void inquire(String payment, String reason) {
+        stripe.dispute(intentOf(payment), reason, PaymentDispute.Stage.INQUIRY, playthrough.now());
+        reportDispute(payment);
+    }
+
     /**
      * Disputes all that is left of a payment. The node learns of it from {@link #reportDispute}, or within a day in a story that has
      * {@link Rehearsal#withReconciliation}.
@@ -74,7 +107,7 @@ public final class TestCustomers {
      * @param reason Stripe's word, such as {@code fraudulent}
      */
     public void disputeUnreported(String payment, String reason) {
-        stripe.dispute(intentOf(payment), reason, playthrough.now());
+        stripe.dispute(intentOf(payment), reason, PaymentDispute.Stage.CHARGEBACK, playthrough.now());
     }
 
     /** Disputes a payment, and tells the node. See {@link #disputeUnreported}. */
@@ -102,7 +135,8 @@ public final class TestCustomers {
 
     private String intentOf(String payment) {
         var charges = world().charges();
-        return charges.stream()
+        // An invoice that was collected again has several.
+        return charges.reversed().stream()
                 .filter(charge -> payment.equals(charge.purpose()) || payment.equals(charge.intent()))
                 .map(TestCharge::intent)
                 .findFirst()

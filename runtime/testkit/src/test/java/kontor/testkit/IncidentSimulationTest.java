@@ -238,7 +238,7 @@ class IncidentSimulationTest {
                             host(days(1)),
                             new MatchingRows(store, TALLY, Filter.EVERY),
                             new UnfinishedRuns(store, () -> Instant.EPOCH))
-                    .onRequest(id, Instant.MAX, null, () -> {});
+                    .onRequest(id, Instant.MAX, null, _ -> {});
         }
     }
 

@@ -136,6 +136,8 @@ public final class DefaultAnswers {
                         read(request, StripeCheckout.Query.class).link(), now));
             case StripeRecords.DISPUTE -> account.findDispute(request.asText());
             case StripeRecords.DISPUTES -> account.disputes(read(request, StripeRecords.Range.class));
+            case StripeRecords.REFUNDS -> account.refunds(read(request, StripeRecords.Range.class));
+            case StripeRecords.REVERSALS -> account.reversals(request.asText());
             case StripeRecords.CHECKOUTS -> account.checkouts(read(request, StripeRecords.Range.class));
             case StripeCheckout.EXPIRE -> account.expire(request.asText(), now);
             case StripeCheckout.KEEP_METHOD -> account.keepMethod(request.asText());
@@ -165,7 +167,8 @@ public final class DefaultAnswers {
                         var wanted = read(call.request(), StripeApi.NewTransfer.class);
                         yield new StripeApi.Transfer(id("tr_", call), wanted.amount(), wanted.destination());
                     }
-                    case "refund" -> account.refund(id("re_", call), read(call.request(), StripeApi.NewRefund.class));
+                    case "refund" ->
+                        account.refund(id("re_", call), read(call.request(), StripeApi.NewRefund.class), now);
                     default -> checkout(call, now);
                 });
     }

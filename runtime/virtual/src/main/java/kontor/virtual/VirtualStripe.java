@@ -19,6 +19,7 @@ import kontor.kernel.port.StripeCheckout.NewSession;
 import kontor.kernel.port.StripeCheckout.Session;
 import kontor.kernel.port.StripeCheckout.State;
 import kontor.kernel.port.StripeRecords;
+import kontor.kernel.port.StripeRecords.SeenRefund;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
@@ -26,6 +27,7 @@ import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Standing;
 import kontor.sdk.builtin.Payment.DisputeOutcome;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.PaymentDispute.Stage;
 import kontor.sdk.builtin.UnmatchedPayment;
 import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +43,17 @@ public final class VirtualStripe {
     private final Map<String, Visit> sessions = new LinkedHashMap<>();
     private final Map<String, List<Visit>> byLink = new HashMap<>();
     private final Map<String, Dispute> disputes = new LinkedHashMap<>();
+    private final Map<String, Refund> refunds = new LinkedHashMap<>();
+
+    private record Refund(SeenRefund seen, Instant created) {}
 
     private record Dispute(
-            Intent intent, BigDecimal amount, String reason, Instant created, PaymentDispute.Status status) {
+            Intent intent,
+            BigDecimal amount,
+            String reason,
+            Instant created,
+            PaymentDispute.Status status,
+            Stage stage) {
         PaymentDispute seen() {
             return new PaymentDispute(
                     disputeId(intent.id()),
@@ -53,12 +63,16 @@ public final class VirtualStripe {
                     currency(intent),
                     reason,
                     created.plus(Duration.ofDays(7)),
-                    status);
+                    status,
+                    stage);
         }
     }
 
     /** A payment method. A debit shows its {@code declineCode} only after days. */
-    public record Method(@Nullable String declineCode, boolean isDebit) {}
+    public record Method(@Nullable String declineCode, boolean isDebit) {
+        /** The customer is told an account number, and has to send the money. */
+        public static final Method TRANSFER = new Method("awaiting_funds", true);
+    }
 
     /**
      * An attempt to take money.
@@ -126,7 +140,7 @@ public final class VirtualStripe {
             return new Session(
                     id,
                     intent.state(now),
-                    null,
+                    method.equals(Method.TRANSFER) ? "https://stripe.invalid/instructions/" + id : null,
                     expires,
                     new StripeCheckout.Completion(
                             intent.id(),
@@ -154,6 +168,9 @@ public final class VirtualStripe {
     /** Submits a session's page. Returns false if the session has ended, or if it declines the card and stays open. */
     public synchronized boolean submit(String session, Method method, Instant now) {
         var visit = sessions.get(session);
+        if (visit != null && visit.wanted.amount() == null && method.equals(Method.TRANSFER)) {
+            return false;
+        }
         // On the page, the customer can authenticate.
         var code = "authentication_required".equals(method.declineCode()) ? null : method.declineCode();
         if (visit == null || visit.at(now).state() != State.OPEN || (code != null && !method.isDebit())) {
@@ -195,7 +212,25 @@ public final class VirtualStripe {
     }
 
     private static Instant decided(Method method, Instant now) {
+        if (method.equals(Method.TRANSFER)) {
+            return Instant.MAX;
+        }
         return method.isDebit() ? now.plus(DEBIT) : now;
+    }
+
+    /** Lets the money of a link's bank transfers arrive. Returns false if none was awaited. */
+    public synchronized boolean receiveTransfer(String link, Instant now) {
+        var awaited = byLink.getOrDefault(link, List.of()).stream()
+                .filter(visit -> visit.method.equals(Method.TRANSFER))
+                .toList();
+        for (var visit : awaited) {
+            var open = Objects.requireNonNull(visit.intent);
+            visit.method = CARD;
+            visit.intent = new Intent(
+                    open.id(), open.customer(), link, open.amount(), open.currency(), null, now, open.refunds());
+            intents.put(open.id(), visit.intent);
+        }
+        return !awaited.isEmpty();
     }
 
     synchronized PaymentIntent charge(String id, NewPaymentIntent wanted, Instant now) {
@@ -207,12 +242,10 @@ public final class VirtualStripe {
                                     Code.NO_STRIPE_CUSTOMER,
                                     "the customer '" + wanted.customer()
                                             + "' has no default payment method at Stripe"));
-            var purpose =
-                    CallAttempt.CURRENT.isBound() ? CallAttempt.CURRENT.get().purpose() : null;
             return new Intent(
                     id,
                     wanted.customer(),
-                    purpose == null ? null : purpose.substring(purpose.indexOf(':') + 1),
+                    purpose(),
                     wanted.amount(),
                     wanted.currency(),
                     method.declineCode(),
@@ -224,33 +257,92 @@ public final class VirtualStripe {
                 id, standing.status(), wanted.amount(), wanted.customer(), standing.error(), standing.declineCode());
     }
 
+    private static @Nullable String purpose() {
+        var purpose = CallAttempt.CURRENT.isBound() ? CallAttempt.CURRENT.get().purpose() : null;
+        return purpose == null ? null : purpose.substring(purpose.indexOf(':') + 1);
+    }
+
     synchronized Standing standing(String id, Instant now) {
+        if (refunds.get(id) instanceof Refund refund) {
+            return new Standing(id, refund.seen().status(), refund.seen().error());
+        }
         return intents.get(id) instanceof Intent intent ? intent.standing(now) : new Standing(id, "succeeded", null);
     }
 
-    synchronized StripeApi.Refund refund(String id, StripeApi.NewRefund wanted) {
+    synchronized StripeApi.Refund refund(String id, StripeApi.NewRefund wanted, Instant now) {
         if (intents.get(wanted.paymentIntent()) instanceof Intent intent) {
             if (disputes.get(disputeId(intent.id())) instanceof Dispute dispute
                     && dispute.status() != PaymentDispute.Status.WON
-                    && !intent.refunds().containsKey(id)) {
+                    && dispute.stage() == Stage.CHARGEBACK
+                    && !refunds.containsKey(id)) {
                 throw new KontorException(
                         Code.STRIPE_REFUSED,
                         "Stripe refuses refund (charge_disputed): the payment has been charged back");
             }
-            intent.refunds().put(id, wanted.amount());
+            if (refunds.putIfAbsent(
+                            id,
+                            new Refund(
+                                    new SeenRefund(id, purpose(), intent.id(), wanted.amount(), "succeeded", null),
+                                    now))
+                    == null) {
+                intent.refunds().put(id, wanted.amount());
+            }
         }
         return new StripeApi.Refund(id, "succeeded", wanted.amount(), wanted.paymentIntent());
+    }
+
+    /** Refunds a payment as staff do in Stripe's Dashboard. */
+    public synchronized void refundByStaff(String intent, BigDecimal amount, Instant now) {
+        refund("re_staff" + refunds.size(), new StripeApi.NewRefund(intent, amount), now);
+    }
+
+    /** Lets the bank send a refund back. */
+    public synchronized void failRefund(String reference) {
+        var refund = Objects.requireNonNull(refunds.get(reference), "Stripe has no such refund");
+        var seen = refund.seen();
+        refunds.put(
+                reference,
+                new Refund(
+                        new SeenRefund(
+                                reference,
+                                seen.refund(),
+                                seen.intent(),
+                                seen.amount(),
+                                "failed",
+                                "expired_or_canceled_card"),
+                        refund.created()));
+        Objects.requireNonNull(intents.get(seen.intent())).refunds().remove(reference);
+    }
+
+    synchronized StripeRecords.Refunds refunds(StripeRecords.Range range) {
+        return new StripeRecords.Refunds(
+                refunds.values().stream()
+                        .filter(one -> range.contains(one.created()))
+                        .map(Refund::seen)
+                        .toList(),
+                null);
+    }
+
+    synchronized StripeRecords.Reversals reversals(String intent) {
+        return new StripeRecords.Reversals(
+                refunds.values().stream()
+                        .map(Refund::seen)
+                        .filter(one -> intent.equals(one.intent()))
+                        .toList(),
+                findDispute(disputeId(intent)).items());
     }
 
     public static String disputeId(String intent) {
         return intent.replace("pi_", "du_");
     }
 
-    /** Opens the one dispute that an intent can have here. */
-    public synchronized void dispute(String intent, String reason, Instant now) {
+    /** Opens the one dispute that an intent can have here, or turns its inquiry into a chargeback. */
+    public synchronized void dispute(String intent, String reason, Stage stage, Instant now) {
         var paid = Objects.requireNonNull(intents.get(intent));
-        disputes.putIfAbsent(
-                disputeId(intent), new Dispute(paid, paid.kept(), reason, now, PaymentDispute.Status.OPEN));
+        disputes.merge(
+                disputeId(intent),
+                new Dispute(paid, paid.kept(), reason, now, PaymentDispute.Status.OPEN, stage),
+                (old, next) -> old.stage() == Stage.INQUIRY ? next : old);
     }
 
     public synchronized void closeDispute(String intent, DisputeOutcome outcome) {
@@ -263,7 +355,8 @@ public final class VirtualStripe {
                         open.amount(),
                         open.reason(),
                         open.created(),
-                        PaymentDispute.Status.valueOf(outcome.name())));
+                        PaymentDispute.Status.valueOf(outcome.name()),
+                        outcome == DisputeOutcome.LOST ? Stage.CHARGEBACK : open.stage()));
         open.intent().refunds().put(id, outcome == DisputeOutcome.LOST ? open.amount() : BigDecimal.ZERO);
     }
 

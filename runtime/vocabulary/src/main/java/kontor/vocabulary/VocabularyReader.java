@@ -68,6 +68,7 @@ final class VocabularyReader {
                             || name.equals("AgentExchange")
                             || name.equals("CheckoutLink")
                             || name.equals("PaymentDispute")
+                            || name.equals("StripeCustomer")
                             || name.equals("UnmatchedPayment"));
         }
         return taken;

@@ -318,9 +318,9 @@ public final class EcommerceBusiness implements Business {
         // Charges the saved method, and returns the link if the customer has to act
         static Optional<CheckoutLink> charge(Order order, UnaryOperator<Request> options) {
             var request = Request.forOrder(order.id(), order.customer().id(), order.total())
-                    .tryingSavedMethod(PRESENT)
-                    .savingMethod();
-            return Optional.of(send($.CheckoutLink.request, options.apply(request)))
+                    .tryingSavedMethod(PRESENT);
+            var isFree = order.total().signum() == 0;
+            return Optional.of(send($.CheckoutLink.request, options.apply(isFree ? request : request.savingMethod())))
                     .filter(CheckoutLink::isOpen);
         }
 
@@ -345,7 +345,9 @@ public final class EcommerceBusiness implements Business {
         // Whoever has lost an order before gets the link instead, or a bad card would shut them out
         static boolean isFirstDecline(Order order, CheckoutLink link) {
             var lost = where($.Order.buyer.is(order.customer().id()), $.Order.status.is(CANCELLED));
-            return !NEEDS_CUSTOMER.contains(requireNonNullElse(link.declineCode(), "")) && db.count($.Order, lost) == 0;
+            return link.declineCode() != null
+                    && !NEEDS_CUSTOMER.contains(link.declineCode())
+                    && db.count($.Order, lost) == 0;
         }
 
         // The bank's words are for the customer; without an intent, the error is Kontor's

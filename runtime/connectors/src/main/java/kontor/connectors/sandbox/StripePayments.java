@@ -3,10 +3,13 @@ package kontor.connectors.sandbox;
 import static kontor.connectors.sandbox.StripeJson.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kontor.kernel.model.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class StripePayments {
     private static final Pattern PAID = Pattern.compile("pi_sandbox_[0-9a-z]+_(\\d+)([a-z]{3})");
 
+    private static final int MOST_LISTED = 10;
+
     /** The amounts of a payment's refunds, by their ids. */
     record Refunds(Map<String, Long> amounts) {
         long total() {
@@ -23,6 +28,11 @@ final class StripePayments {
         }
     }
 
+    record Charge(StripeAttempt attempt, Map<String, String> metadata) {}
+
+    record Charges(List<Charge> newest) {}
+
+    private final SandboxTable<Charges> charged = new SandboxTable<>(null, Charges.class);
     private final SandboxTable<StripeAttempt> debits;
     private final SandboxTable<Refunds> refunds;
     private final SandboxTable<ObjectNode> refundsById = new SandboxTable<>(null, ObjectNode.class);
@@ -58,6 +68,7 @@ final class StripePayments {
         }
         var method = form.getOrDefault("payment_method", "");
         var kind = StripeMethod.of(method).orElse(StripeMethod.CARD);
+        requireFittingOptions(form, kind);
         var failure = kind.failure();
         var id = "pi_sandbox_" + SandboxResponse.name("payment", String.valueOf(key))
                 + (failure == null && !kind.isDebit() ? "_" + amount + currency : "");
@@ -71,8 +82,38 @@ final class StripePayments {
         } else if (failure != null) {
             throw new StripeRefusal(402, failure.json().set("payment_intent", attempt.intent(now)));
         }
-        note(attempt, StripeJson.metadata(form, "metadata"));
+        var metadata = StripeJson.metadata(form, "metadata");
+        note(attempt, metadata);
+        var customer = form.getOrDefault("customer", "");
+        var earlier = charged.find(customer).map(Charges::newest).orElse(List.of());
+        charged.put(
+                customer,
+                new Charges(Stream.concat(Stream.of(new Charge(attempt, metadata)), earlier.stream())
+                        .limit(MOST_LISTED)
+                        .toList()));
         return attempt.intent(now);
+    }
+
+    /** Returns the newest charges of a customer's saved methods since the start; none without a customer. */
+    Stream<ObjectNode> intents(@Nullable String customer, long now) {
+        return Stream.ofNullable(customer)
+                .flatMap(id -> charged.find(id).stream())
+                .flatMap(charges -> charges.newest().stream())
+                .map(charge -> charge.attempt().intent(now).set("metadata", Json.of(charge.metadata())));
+    }
+
+    // https://docs.stripe.com/changelog/2023-08-16/automatic-payment-methods
+    private static void requireFittingOptions(Map<String, String> form, StripeMethod method) {
+        var type = form.get("payment_method_types[0]");
+        if (type == null && form.containsKey("error_on_requires_action")) {
+            throw StripeRefusal.invalid(
+                    "error_on_requires_action", "error_on_requires_action needs payment_method_types.");
+        }
+        if (type != null && (!type.equals(method.type()) || form.containsKey("automatic_payment_methods[enabled]"))) {
+            throw StripeRefusal.invalid(
+                    "payment_method_types",
+                    "The list must have the method's type, and excludes automatic_payment_methods.");
+        }
     }
 
     /** Finds a payment by its id, or that of its charge, balance transaction or dispute. */
@@ -134,8 +175,17 @@ final class StripePayments {
                 .put("currency", paid.currency())
                 .put("created", now)
                 .put("payment_intent", intent);
+        refund.set("metadata", Json.of(StripeJson.metadata(form, "metadata")));
         refundsById.put(id, refund.deepCopy());
         return refund;
+    }
+
+    /** Returns the refunds of a payment that were made since the start; none without a payment. */
+    Stream<ObjectNode> refunds(@Nullable String intent) {
+        return Stream.ofNullable(intent)
+                .flatMap(id -> refundsOf(id).amounts().keySet().stream())
+                .flatMap(id -> refundsById.find(id).stream())
+                .map(ObjectNode::deepCopy);
     }
 
     // Every refund succeeds, also one from before a restart.

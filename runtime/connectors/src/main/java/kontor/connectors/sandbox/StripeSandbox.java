@@ -145,11 +145,14 @@ final class StripeSandbox {
             case "GET v1/payment_intents" ->
                 StripeJson.list(
                         request,
-                        sessions.of(query.get("customer"))
-                                .filter(one -> one.terms().amount() > 0)
-                                .flatMap(one -> one.intent(now).stream()));
+                        Stream.concat(
+                                payments.intents(query.get("customer"), now),
+                                sessions.of(query.get("customer"))
+                                        .filter(one -> one.terms().amount() > 0)
+                                        .flatMap(one -> one.intent(now).stream())));
+            case "GET v1/refunds" -> StripeJson.list(request, payments.refunds(query.get("payment_intent")));
             // Ids are derived from keys: repeating a request finds its object, as it does for a charge.
-            case "GET v1/refunds", "GET v1/transfers", "GET v1/accounts", "GET v2/core/accounts" ->
+            case "GET v1/transfers", "GET v1/accounts", "GET v2/core/accounts" ->
                 StripeJson.list(request, Stream.empty());
             default -> StripeAccounts.answer(request);
         };

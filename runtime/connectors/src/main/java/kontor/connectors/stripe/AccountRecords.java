@@ -1,20 +1,25 @@
 package kontor.connectors.stripe;
 
 import com.stripe.StripeClient;
+import com.stripe.exception.PermissionException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.Dispute;
 import com.stripe.model.HasId;
 import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
 import com.stripe.model.StripeCollection;
 import com.stripe.model.checkout.Session;
 import com.stripe.param.DisputeListParams;
 import com.stripe.param.DisputeRetrieveParams;
+import com.stripe.param.PaymentIntentRetrieveParams;
+import com.stripe.param.RefundListParams;
 import com.stripe.param.checkout.SessionListParams;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeRecords;
@@ -22,11 +27,12 @@ import kontor.kernel.port.StripeRecords.Disputes;
 import kontor.kernel.port.StripeRecords.Range;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.PaymentDispute.Stage;
 import kontor.sdk.builtin.PaymentDispute.Status;
 import kontor.sdk.builtin.UnmatchedPayment;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the disputes and completed Checkout sessions of the whole account, for {@link StripeRecords}. */
+/** Reads the refunds, disputes and completed Checkout sessions of the whole account, for {@link StripeRecords}. */
 final class AccountRecords {
     private final StripeClient stripe;
 
@@ -66,7 +72,86 @@ final class AccountRecords {
                 currency(dispute.getCurrency()),
                 dispute.getReason(),
                 due == null || due == 0 ? null : Instant.ofEpochSecond(due),
-                status(dispute));
+                status(dispute),
+                dispute.getStatus().equals("prevented")
+                        ? null
+                        : dispute.getStatus().startsWith("warning_") ? Stage.INQUIRY : Stage.CHARGEBACK);
+    }
+
+    StripeRecords.Refunds refunds(Range range) throws StripeException {
+        var created = RefundListParams.Created.builder()
+                .setGte(range.from().getEpochSecond())
+                // Stripe counts whole seconds, and the last one has begun.
+                .setLt(range.until().getEpochSecond() + 1);
+        var params = RefundListParams.builder()
+                .setCreated(created.build())
+                .setStartingAfter(range.after())
+                .setLimit(Marks.PAGE);
+        var page = stripe.v1().refunds().list(params.build());
+        return new StripeRecords.Refunds(
+                page.getData().stream().map(AccountRecords::answer).toList(), next(page));
+    }
+
+    StripeRecords.Reversals reversals(String intent) throws StripeException {
+        var refunds = every(after -> stripe.v1()
+                .refunds()
+                .list(RefundListParams.builder()
+                        .setPaymentIntent(intent)
+                        .setStartingAfter(after)
+                        .setLimit(Marks.PAGE)
+                        .build()));
+        return new StripeRecords.Reversals(
+                refunds.reversed().stream().map(AccountRecords::answer).toList(),
+                disputesOf(intent).stream().map(AccountRecords::answer).toList());
+    }
+
+    private List<Dispute> disputesOf(String intent) throws StripeException {
+        try {
+            return every(after -> stripe.v1()
+                    .disputes()
+                    .list(DisputeListParams.builder()
+                            .setPaymentIntent(intent)
+                            .setStartingAfter(after)
+                            .setLimit(Marks.PAGE)
+                            .build()));
+        } catch (PermissionException e) {
+            // A restricted key may not read disputes. The charge shows whether that matters.
+            var withCharge = PaymentIntentRetrieveParams.builder()
+                    .addExpand("latest_charge")
+                    .build();
+            var charge =
+                    stripe.v1().paymentIntents().retrieve(intent, withCharge).getLatestChargeObject();
+            if (charge != null && Boolean.TRUE.equals(charge.getDisputed())) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Listing<T extends HasId> {
+        StripeCollection<T> page(@Nullable String after) throws StripeException;
+    }
+
+    /** Returns all pages of a payment's objects; none if Stripe does not know the payment. */
+    private static <T extends HasId> List<T> every(Listing<T> listing) throws StripeException {
+        var all = new ArrayList<T>();
+        var page = StripeErrors.unlessMissing(() -> listing.page(null));
+        while (page != null) {
+            all.addAll(page.getData());
+            page = next(page) instanceof String last ? listing.page(last) : null;
+        }
+        return all;
+    }
+
+    private static StripeRecords.SeenRefund answer(Refund refund) {
+        return new StripeRecords.SeenRefund(
+                refund.getId(),
+                Marks.refund(refund.getMetadata()),
+                refund.getPaymentIntent(),
+                Money.major(refund.getAmount(), refund.getCurrency()),
+                Objects.requireNonNullElse(refund.getStatus(), "succeeded"),
+                refund.getFailureReason() == null ? refund.getPendingReason() : refund.getFailureReason());
     }
 
     private static Status status(Dispute dispute) {

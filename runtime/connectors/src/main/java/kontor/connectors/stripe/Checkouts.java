@@ -1,8 +1,11 @@
 package kontor.connectors.stripe;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.stripe.StripeClient;
+import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.StripeError;
+import com.stripe.model.StripeObject;
 import com.stripe.model.checkout.Session;
 import com.stripe.param.PaymentIntentRetrieveParams;
 import com.stripe.param.checkout.SessionListParams;
@@ -12,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import kontor.kernel.model.Json;
 import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.Completion;
 import kontor.kernel.port.StripeCheckout.NewSession;
@@ -27,6 +31,10 @@ final class Checkouts {
     private static final String OPEN = "open";
     private static final String EXPIRED = "expired";
 
+    /** The pages of bank transfers, vouchers and microdeposits, in an intent's {@code next_action}. */
+    private static final List<String> INSTRUCTIONS =
+            List.of("hosted_instructions_url", "hosted_voucher_url", "hosted_verification_url");
+
     private final StripeClient stripe;
     private final StripeErrors errors;
 
@@ -37,7 +45,23 @@ final class Checkouts {
             @Nullable BigDecimal amount,
             String currency,
             @Nullable StripeError error,
-            boolean isRefunded) {
+            boolean isRefunded,
+            @Nullable StripeObject nextAction) {
+        /** Returns the page that tells the customer what is left to do; empty if Stripe has none, and null if nothing is left. */
+        @Nullable
+        String instructions() {
+            if (!status.equals("requires_action")) {
+                return null;
+            }
+            var action = nextAction == null ? Json.object() : Json.parse(nextAction.toJson());
+            return INSTRUCTIONS.stream()
+                    .map(action::findPath)
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .findFirst()
+                    .orElse("");
+        }
+
         State state() {
             return switch (status) {
                 case "succeeded" -> State.SUCCEEDED;
@@ -54,11 +78,25 @@ final class Checkouts {
     }
 
     StripeCheckout.Session create(NewSession wanted, String step) throws StripeException {
+        try {
+            return create(wanted, step, step, true);
+        } catch (InvalidRequestException e) {
+            // Stripe's changelog dates this parameter later than the version that the library asks for.
+            if ("parameter_unknown".equals(e.getCode())
+                    && String.valueOf(e.getParam()).startsWith(SessionRequest.MANAGED_PAYMENTS)) {
+                return create(wanted, step, step + "~plain", false);
+            }
+            throw e;
+        }
+    }
+
+    private StripeCheckout.Session create(NewSession wanted, String step, String firstKey, boolean optsOut)
+            throws StripeException {
         var now = Instant.now();
-        var params = SessionRequest.of(wanted, step, now);
+        var params = SessionRequest.of(wanted, step, now, optsOut);
         try {
             var session = RepeatableCreate.create(
-                    step,
+                    firstKey,
                     () -> unexpired(wanted.link(), wanted.customer(), now.minus(Marks.PURPOSE_LIFE)).stream()
                             .filter(one -> Marks.has(one.getMetadata(), Marks.STEP, step))
                             .findFirst()
@@ -146,7 +184,14 @@ final class Checkouts {
         if (session.getSetupIntent() != null) {
             var setup = stripe.v1().setupIntents().retrieve(session.getSetupIntent());
             var currency = Objects.requireNonNullElse(session.getCurrency(), "");
-            return new Intent(setup.getId(), setup.getStatus(), null, currency, setup.getLastSetupError(), false);
+            return new Intent(
+                    setup.getId(),
+                    setup.getStatus(),
+                    null,
+                    currency,
+                    setup.getLastSetupError(),
+                    false,
+                    setup.getNextAction());
         }
         var withCharge =
                 PaymentIntentRetrieveParams.builder().addExpand("latest_charge").build();
@@ -158,7 +203,8 @@ final class Checkouts {
                 Money.major(payment.getAmount(), payment.getCurrency()),
                 payment.getCurrency(),
                 payment.getLastPaymentError(),
-                charge != null && Boolean.TRUE.equals(charge.getRefunded()));
+                charge != null && Boolean.TRUE.equals(charge.getRefunded()),
+                payment.getNextAction());
     }
 
     private StripeCheckout.Session answer(Session session, @Nullable Intent intent) {
@@ -177,6 +223,6 @@ final class Checkouts {
                 intent.amount() == null || Marks.has(session.getMetadata(), Marks.SAVES, "true"),
                 errors.reason(error),
                 StripeErrors.declineCode(error));
-        return new StripeCheckout.Session(session.getId(), intent.state(), null, expires, completion);
+        return new StripeCheckout.Session(session.getId(), intent.state(), intent.instructions(), expires, completion);
     }
 }

@@ -64,12 +64,15 @@ final class IdempotentCreate<T> {
     }
 
     // An old run may have sent this request before the store was restored, even if this is its first recorded attempt.
+    // A run that the restore has lost may have served the same purpose, under a key that protects nothing now.
     private @Nullable T earlier() throws StripeException {
-        if (attempt.doubt().waived() || hasExpired(attempt.times().run())) {
+        if (attempt.purpose() != null
+                || attempt.doubt().waived()
+                || hasExpired(attempt.times().run())) {
             return search();
         }
         try {
-            return attempt.doubt().isOpen() || attempt.purpose() != null ? search() : null;
+            return attempt.doubt().isOpen() ? search() : null;
         } catch (StripeException _) {
             // The key still protects the step, so trouble with listings need not hold it up.
             return null;

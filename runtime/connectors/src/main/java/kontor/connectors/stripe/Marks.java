@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import kontor.kernel.port.CallAttempt;
@@ -21,6 +22,7 @@ final class Marks {
     static final String STEP = "kontor_step";
     static final String SAVES = "kontor_saves";
     private static final String PAYMENT = "payment:";
+    private static final String REFUND = "refund:";
     private static final String PURPOSE = "kontor_for";
     private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
     // An older object with the same purpose rather belongs to an earlier installation than to a restored one.
@@ -64,9 +66,23 @@ final class Marks {
 
     /** Returns the id of the payment for which an intent was created; null for any other intent. */
     static @Nullable String payment(@Nullable Map<String, String> metadata) {
-        return metadata != null && metadata.get(PURPOSE) instanceof String purpose && purpose.startsWith(PAYMENT)
-                ? purpose.substring(PAYMENT.length())
+        return purpose(metadata, PAYMENT);
+    }
+
+    /** Returns the id of the refund in the books for which one at Stripe was created; null for any other. */
+    static @Nullable String refund(@Nullable Map<String, String> metadata) {
+        return purpose(metadata, REFUND);
+    }
+
+    private static @Nullable String purpose(@Nullable Map<String, String> metadata, String kind) {
+        return metadata != null && metadata.get(PURPOSE) instanceof String purpose && purpose.startsWith(kind)
+                ? purpose.substring(kind.length())
                 : null;
+    }
+
+    /** Whether the caller knows of this object, and has decided to go on. */
+    boolean isAccounted(String id) {
+        return attempt.accounted() instanceof Set<String> ids && ids.contains(id);
     }
 
     static boolean has(@Nullable Map<String, String> metadata, String key, String value) {

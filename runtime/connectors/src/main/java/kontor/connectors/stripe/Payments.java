@@ -5,20 +5,23 @@ import com.stripe.exception.CardException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.Customer;
 import com.stripe.param.PaymentIntentCreateParams;
-import com.stripe.param.PaymentIntentCreateParams.AutomaticPaymentMethods;
 import com.stripe.param.PaymentIntentListParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import kontor.kernel.port.CallAttempt;
+import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
 import kontor.sdk.api.StripeApi.NewRefund;
 import kontor.sdk.api.StripeApi.PaymentIntent;
 import kontor.sdk.api.StripeApi.Refund;
 import kontor.sdk.api.StripeApi.Standing;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /** Charges and refunds customers. */
@@ -83,25 +86,23 @@ final class Payments {
                 .setDescription(request.description())
                 .setConfirm(true)
                 .putAllMetadata(request.present() == null ? marks.metadata() : marks.metadataWithLink());
-        if (!Boolean.TRUE.equals(request.present()) || !mayBeCard(payer.paymentMethod())) {
+        if (!Boolean.TRUE.equals(request.present()) || !isCard(payer.paymentMethod())) {
             return params.setOffSession(true);
         }
-        // There is no page on which to authenticate, or to which a redirect could return.
-        return params.setErrorOnRequiresAction(true)
-                .setAutomaticPaymentMethods(AutomaticPaymentMethods.builder()
-                        .setEnabled(true)
-                        .setAllowRedirects(AutomaticPaymentMethods.AllowRedirects.NEVER)
-                        .build());
+        // There is no page on which to authenticate. Stripe takes this only with an explicit list of methods:
+        // https://docs.stripe.com/changelog/2023-08-16/automatic-payment-methods
+        return params.setErrorOnRequiresAction(true).addPaymentMethodType("card");
     }
 
     // Debits and wallets are charged under their saved mandate. On-session they may want a new one, or a redirect.
-    private boolean mayBeCard(String method) throws StripeException {
+    private boolean isCard(String method) throws StripeException {
         try {
             var type = stripe.v1().paymentMethods().retrieve(method).getType();
             return type == null || type.equals("card");
         } catch (StripeException e) {
+            // Any method can be charged in the customer's absence.
             if (StripeErrors.isUnreadable(e)) {
-                return true;
+                return false;
             }
             throw e;
         }
@@ -146,6 +147,7 @@ final class Payments {
                 one -> marks.isOfStep(one.getMetadata())
                         ? wasTried(one)
                         : marks.hasPurpose(one.getMetadata(), one.getCreated())
+                                && !marks.isAccounted(one.getId())
                                 && charge.is(one)
                                 && TAKING.contains(one.getStatus()));
     }
@@ -175,7 +177,11 @@ final class Payments {
 
     Refund refund(NewRefund request, CallAttempt attempt) throws StripeException, IOException {
         var marks = new Marks(attempt);
-        var created = IdempotentCreate.create(attempt, () -> given(marks, request), () -> {
+        var passed = new ArrayList<com.stripe.model.Refund>();
+        var created = IdempotentCreate.create(attempt, () -> given(marks, request, passed::add), () -> {
+            if (attempt.accounted() != null) {
+                passed.forEach(other -> requireAccounted(other, marks));
+            }
             // The size of a minor unit depends on the payment's currency.
             var paid = stripe.v1().paymentIntents().retrieve(request.paymentIntent());
             var params = RefundCreateParams.builder()
@@ -192,20 +198,34 @@ final class Payments {
                 request.paymentIntent());
     }
 
-    private com.stripe.model.@Nullable Refund given(Marks marks, NewRefund request) throws StripeException {
+    // Staff may have done by hand what they saw waiting for its retry.
+    private static void requireAccounted(com.stripe.model.Refund other, Marks marks) {
+        if (Marks.refund(other.getMetadata()) == null && isGiven(other) && !marks.isAccounted(other.getId())) {
+            throw new KontorException(
+                    Code.STRIPE_REFUSED,
+                    "the refund " + other.getId()
+                            + " was made at Stripe while this one waited; ask again if this one is still owed");
+        }
+    }
+
+    private static boolean isGiven(com.stripe.model.Refund refund) {
+        return !NOT_GIVEN.contains(String.valueOf(refund.getStatus()));
+    }
+
+    // The refunds of one payment are all this installation's, however old they are.
+    private com.stripe.model.@Nullable Refund given(
+            Marks marks, NewRefund request, Consumer<com.stripe.model.Refund> passed) throws StripeException {
         var ofPayment = RefundListParams.builder()
                 .setPaymentIntent(request.paymentIntent())
                 .setLimit(Marks.PAGE)
                 .build();
-        return marks.find(
-                stripe.v1().refunds().list(ofPayment),
-                com.stripe.model.Refund::getCreated,
-                one -> marks.isOfStep(one.getMetadata())
-                        || (marks.hasPurpose(one.getMetadata(), one.getCreated())
-                                && Money.major(one.getAmount(), one.getCurrency())
-                                                .compareTo(request.amount())
-                                        == 0
-                                && !NOT_GIVEN.contains(String.valueOf(one.getStatus()))));
+        return marks.find(stripe.v1().refunds().list(ofPayment), com.stripe.model.Refund::getCreated, one -> {
+            passed.accept(one);
+            return marks.isOfStep(one.getMetadata())
+                    || (marks.hasPurpose(one.getMetadata(), null)
+                            && Money.major(one.getAmount(), one.getCurrency()).compareTo(request.amount()) == 0
+                            && isGiven(one));
+        });
     }
 
     Standing payment(String id) throws StripeException {

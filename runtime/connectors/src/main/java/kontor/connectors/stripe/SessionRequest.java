@@ -22,9 +22,13 @@ final class SessionRequest {
     private static final Duration LONGEST = Duration.ofHours(23);
     private static final int MAX_NAME = 250;
 
+    /** Some accounts have this on by default. It makes Stripe the seller, which adds its own tax. */
+    static final String MANAGED_PAYMENTS = "managed_payments";
+
     private SessionRequest() {}
 
-    static SessionCreateParams of(NewSession wanted, String step, Instant now) {
+    /** Returns the parameters; {@code optsOut} switches {@link #MANAGED_PAYMENTS} off. */
+    static SessionCreateParams of(NewSession wanted, String step, Instant now, boolean optsOut) {
         var metadata = Marks.ofSession(wanted, step);
         var name = name(wanted);
         var params = SessionCreateParams.builder()
@@ -32,9 +36,10 @@ final class SessionRequest {
                 .setSuccessUrl(wanted.url() + StripeCheckout.RETURNED)
                 .setCancelUrl(encoded(wanted.page().returnUrl()))
                 .setExpiresAt(expiry(wanted.expires(), now))
-                // Some accounts have this on by default. It makes Stripe the seller, which adds its own tax.
-                .putExtraParam("managed_payments", Map.of("enabled", false))
                 .putAllMetadata(metadata);
+        if (optsOut) {
+            params.putExtraParam(MANAGED_PAYMENTS, Map.of("enabled", false));
+        }
         if (wanted.amount() == null) {
             return params.setMode(Mode.SETUP)
                     .setCurrency(wanted.currency())

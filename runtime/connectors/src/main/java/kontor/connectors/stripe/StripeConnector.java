@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import kontor.connectors.OnFirstUse;
 import kontor.connectors.Spending;
+import kontor.connectors.stripe.StripePace.Lane;
 import kontor.kernel.model.Json;
 import kontor.kernel.port.CallAttempt;
 import kontor.kernel.port.Connector;
@@ -24,6 +25,8 @@ import kontor.sdk.api.StripeApi.NewTransfer;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stripe. Each object is created once per step (see {@link IdempotentCreate}); the client never retries, the run does. Objects
@@ -32,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class StripeConnector implements Connector {
     /** The name by which rules call it. */
     public static final String NAME = "stripe";
+
+    private static final Logger LOG = LoggerFactory.getLogger(StripeConnector.class);
 
     private static final Set<String> READS = Set.of(
             "paymentStatus",
@@ -42,6 +47,8 @@ public final class StripeConnector implements Connector {
             StripeCheckout.LIST,
             StripeRecords.DISPUTE,
             StripeRecords.DISPUTES,
+            StripeRecords.REFUNDS,
+            StripeRecords.REVERSALS,
             StripeRecords.CHECKOUTS);
 
     private static final Set<String> CREATES =
@@ -56,7 +63,8 @@ public final class StripeConnector implements Connector {
             Checkouts checkouts,
             SavedMethods methods,
             AccountRecords records,
-            StripeErrors errors) {}
+            StripeErrors errors,
+            StripePace pace) {}
 
     /** Creates a connector that has no address for checkout links. */
     public StripeConnector(@Nullable StripeSettings settings) {
@@ -78,8 +86,8 @@ public final class StripeConnector implements Connector {
     }
 
     private static Account account(StripeSettings settings) {
-        var stripe = new StripeClient(
-                new LiveStripeResponseGetter(new ClientOptions(settings), new StripeHttp(settings.timeout())));
+        var pace = new StripePace(settings.requestsPerSecond(), System::nanoTime, Math::random);
+        var stripe = client(settings, pace);
         var errors = new StripeErrors(settings.key());
         return new Account(
                 new Payments(stripe, errors),
@@ -88,7 +96,13 @@ public final class StripeConnector implements Connector {
                 new Checkouts(stripe, errors),
                 new SavedMethods(stripe),
                 new AccountRecords(stripe),
-                errors);
+                errors,
+                pace);
+    }
+
+    static StripeClient client(StripeSettings settings, StripePace pace) {
+        return new StripeClient(
+                new LiveStripeResponseGetter(new ClientOptions(settings), new StripeHttp(settings.timeout(), pace)));
     }
 
     @Override
@@ -107,17 +121,30 @@ public final class StripeConnector implements Connector {
      * Checkout links use the operations of {@link StripeCheckout}.
      * Refused with KON-4210 (not configured), KON-4211 (the key is not accepted), KON-4213 (the amount), KON-4214 (the customer),
      * KON-4220 (Stripe refuses), KON-4221 (another request under this key), KON-4002 (another operation). A declined card is an
-     * answer, not a refusal.
+     * answer, not a refusal. A call beyond the rate, or one that gets a 429, is postponed.
      */
     @Override
     public JsonNode call(String operation, JsonNode request, String idempotencyKey) throws IOException {
+        if (operation.equals(StripeCheckout.ADDRESS)) {
+            required();
+            return Json.of(address.get());
+        }
+        var lane = lane(operation, request);
         if (!CREATES.contains(operation)) {
-            return ask(operation, called -> answer(called, operation, request, idempotencyKey));
+            return ask(operation, lane, called -> answer(called, operation, request, idempotencyKey));
         }
         return Spending.once(
                 "Stripe",
                 idempotencyKey,
-                attempt -> ask(operation, called -> create(called, operation, request, attempt)));
+                attempt -> ask(operation, lane, called -> create(called, operation, request, attempt)));
+    }
+
+    private static Lane lane(String operation, JsonNode request) {
+        if (StripeCheckout.CUSTOMER_WAITS.orElse(false)
+                || request.path("present").asBoolean()) {
+            return Lane.CUSTOMER;
+        }
+        return CREATES.contains(operation) ? Lane.MONEY : Lane.OTHER;
     }
 
     @FunctionalInterface
@@ -125,13 +152,41 @@ public final class StripeConnector implements Connector {
         Object to(Account account) throws StripeException, IOException;
     }
 
-    private JsonNode ask(String operation, Request request) throws IOException {
+    private JsonNode ask(String operation, Lane lane, Request request) throws IOException {
         var called = required();
+        called.pace().enter(lane);
+        try {
+            return ScopedValue.where(StripeHttp.LANE, lane).call(() -> answered(called, operation, lane, request));
+        } finally {
+            called.pace().leave(lane);
+        }
+    }
+
+    private static JsonNode answered(Account called, String operation, Lane lane, Request request) throws IOException {
         try {
             return Json.of(request.to(called));
         } catch (StripeException e) {
-            throw called.errors().refusal(operation, e);
+            throw refusal(called, operation, lane, e);
+        } catch (RuntimeException e) {
+            // The library wraps the failure of a listing's later page.
+            if (e.getCause() instanceof StripeException cause) {
+                throw refusal(called, operation, lane, cause);
+            }
+            throw e;
         }
+    }
+
+    private static RuntimeException refusal(Account called, String operation, Lane lane, StripeException e)
+            throws IOException {
+        if (StripeErrors.isRateLimited(e)) {
+            return called.pace().refused(lane);
+        }
+        var refusal = called.errors().refusal(operation, e);
+        // The built-in rules store such a refusal and go on, so no failed run would show it.
+        if (CREATES.contains(operation) && Code.STRIPE_REFUSED.is(refusal.code())) {
+            LOG.warn("{}", refusal.toString());
+        }
+        return refusal;
     }
 
     private static Object create(Account called, String operation, JsonNode request, CallAttempt attempt)
@@ -155,7 +210,6 @@ public final class StripeConnector implements Connector {
             case "refundStatus" -> payments.refund(request.asText());
             case "createAccountLink" -> accounts.link(given(request, NewAccountLink.class));
             case "accountStatus" -> accounts.status(request.asText());
-            case StripeCheckout.ADDRESS -> address.get();
             case StripeCheckout.CUSTOMER -> called.customers().ensure(request.asText());
             case StripeCheckout.CREATE ->
                 called.checkouts().create(given(request, StripeCheckout.NewSession.class), key);
@@ -164,6 +218,8 @@ public final class StripeConnector implements Connector {
             case StripeCheckout.KEEP_METHOD -> called.methods().keep(request.asText());
             case StripeRecords.DISPUTE -> called.records().dispute(request.asText());
             case StripeRecords.DISPUTES -> called.records().disputes(given(request, StripeRecords.Range.class));
+            case StripeRecords.REFUNDS -> called.records().refunds(given(request, StripeRecords.Range.class));
+            case StripeRecords.REVERSALS -> called.records().reversals(request.asText());
             case StripeRecords.CHECKOUTS ->
                 called.records().checkouts(given(request, StripeRecords.Range.class), address);
             default ->

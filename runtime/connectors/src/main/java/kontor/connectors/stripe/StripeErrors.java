@@ -78,6 +78,11 @@ final class StripeErrors {
                         .isPresent();
     }
 
+    /** Whether Stripe asks for fewer requests. It does so before it carries one out. */
+    static boolean isRateLimited(StripeException e) {
+        return Objects.equals(e.getStatusCode(), 429);
+    }
+
     /** Whether this is the failure that Stripe saves for a key; the higher statuses come from its gateways. */
     static boolean isSavedFailure(StripeException e) {
         return Objects.equals(e.getStatusCode(), FAILED);

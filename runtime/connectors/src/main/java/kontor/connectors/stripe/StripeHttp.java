@@ -20,9 +20,14 @@ import okhttp3.Request;
  * request whose answer was lost, so a refusal of the second could pass for proof that nothing was done.
  */
 final class StripeHttp extends HttpClient {
-    private final OkHttpClient http;
+    /** Bound around the requests of a call. */
+    static final ScopedValue<StripePace.Lane> LANE = ScopedValue.newInstance();
 
-    StripeHttp(Duration timeout) {
+    private final OkHttpClient http;
+    private final StripePace pace;
+
+    StripeHttp(Duration timeout, StripePace pace) {
+        this.pace = pace;
         http = Connections.careful(new OkHttpClient.Builder())
                 .connectTimeout(timeout)
                 .readTimeout(timeout)
@@ -33,6 +38,7 @@ final class StripeHttp extends HttpClient {
 
     @Override
     public StripeResponse request(StripeRequest request) throws ApiConnectionException {
+        awaitTurn();
         try (var response = http.newCall(translated(request)).execute()) {
             return new StripeResponse(
                     response.code(),
@@ -40,6 +46,15 @@ final class StripeHttp extends HttpClient {
                     Objects.requireNonNull(response.body()).string());
         } catch (IOException e) {
             throw new ApiConnectionException("Stripe cannot be reached", e);
+        }
+    }
+
+    private void awaitTurn() throws ApiConnectionException {
+        try {
+            pace.awaitTurn(LANE.orElse(StripePace.Lane.OTHER));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiConnectionException("the request was not sent", e);
         }
     }
 

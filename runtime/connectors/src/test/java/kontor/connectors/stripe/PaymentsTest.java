@@ -113,6 +113,8 @@ class PaymentsTest {
         LOSSY.stubFor(get(urlPathEqualTo("/v1/customers"))
                 .willReturn(okJson("{\"object\":\"list\",\"data\":[{\"id\":\"cus_1\",\"object\":\"customer\","
                         + "\"invoice_settings\":{\"default_payment_method\":\"pm_1\"}}]}")));
+        LOSSY.stubFor(
+                get(urlPathEqualTo("/v1/payment_intents")).willReturn(okJson("{\"object\":\"list\",\"data\":[]}")));
         // Charged, and the line goes dead.
         LOSSY.stubFor(post("/v1/payment_intents")
                 .inScenario("charge")
@@ -169,15 +171,16 @@ class PaymentsTest {
     }
 
     @Test
-    void aPaymentThatStripeRefusesIsDeclined() {
+    void aPaymentThatStripeRefusesStaysDue() {
         answeringRefusals("KON-4220")
                 .given($.Invoice, INVOICE)
                 .when($.Payment.charge, CHARGE)
                 .thenAnswers(
                         $.Payment.charge,
-                        payment -> took(payment, Payment.Status.DECLINED)
+                        payment -> took(payment, Payment.Status.DUE)
                                 && "KON-4220 as the test says".equals(payment.error()))
-                .thenSends($.Payment.failed, payment -> payment.id().equals(INVOICE.id()))
+                .thenSends($.Payment.refused, payment -> payment.id().equals(INVOICE.id()))
+                .thenNothingSends($.Payment.failed)
                 .thenNothingUpdates($.Invoice);
     }
 

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.refuse;
@@ -50,10 +51,11 @@ final class BillingPeriods {
         return stored;
     }
 
-    /** Returns the valid invoice of a period whose earlier, withdrawn one has been deleted. */
+    /** Returns the valid invoice of a period under another id: a replacement whose predecessor was deleted, or an imported one. */
     private static Optional<Invoice> replacement(String first, String account, String period) {
         return db.list($.Invoice, where($.Invoice.account.is(account), $.Invoice.period.is(period))).stream()
-                .filter(invoice -> invoice.id().startsWith(first + "~") && !isWithdrawn(invoice))
+                .filter(invoice ->
+                        !isWithdrawn(invoice) && (invoice.id().startsWith(first + "~") || BALANCES.applies()))
                 .findFirst();
     }
 

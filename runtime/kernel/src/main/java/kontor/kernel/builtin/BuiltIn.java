@@ -1,22 +1,18 @@
 package kontor.kernel.builtin;
 
-import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.each;
 import static kontor.sdk.Do.every;
-import static kontor.sdk.Do.hours;
 import static kontor.sdk.Do.newId;
 import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.on;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.send;
-import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.where;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import kontor.kernel.webhook.SubscriptionRules;
 import kontor.sdk.Audience;
 import kontor.sdk.Business;
@@ -165,8 +161,6 @@ public final class BuiltIn implements Business {
 
     /** {@code $.Invoice}, {@code $.Payment} and {@code $.Refund}. */
     static final class Billing {
-        private static final int DAYS = 90;
-
         final Rule invoice = on($.Invoice.create, wanted -> BillingPeriods.invoice(wanted));
 
         // The turn is kept while the note waits for its number, because the next note may credit only what this one
@@ -183,18 +177,17 @@ public final class BuiltIn implements Business {
 
         final Rule refund = on($.Refund.process, wanted -> Refunding.process(wanted));
 
-        final Rule pendingPayment = on($.Payment.pending, payment -> lookAgain(() -> Charging.look(payment)));
+        final Rule pendingPayment =
+                on($.Payment.pending, payment -> PaymentProgress.lookAgain(() -> PaymentOutcomes.look(payment)));
 
-        final Rule pendingRefund = on($.Refund.pending, refund -> lookAgain(() -> Refunding.look(refund)));
+        final Rule pendingRefund =
+                on($.Refund.pending, refund -> PaymentProgress.lookAgain(() -> Refunding.look(refund)));
 
-        // Polls after an hour, then daily for three months: a bank takes weeks at most, but a person who has to act may
-        // take longer.
-        private static void lookAgain(BooleanSupplier decided) {
-            sleep(hours(1));
-            for (int day = 0; day < DAYS && !decided.getAsBoolean(); day++) {
-                sleep(days(1));
-            }
-        }
+        final Rule check =
+                on($.Payment.check, wanted -> PaymentChecks.check(wanted.id())).retry(StripeReads.RETRY);
+
+        final Rule webhook = on($.Webhook.received, hook -> PaymentChecks.hint(hook))
+                .when(hook -> PaymentChecks.concernsRefund(hook));
     }
 
     /** {@code $.CheckoutLink}. */
@@ -212,7 +205,7 @@ public final class BuiltIn implements Business {
                 on($.Webhook.received, hook -> LinkRequests.hint(hook)).when(hook -> LinkRequests.concernsLink(hook));
     }
 
-    /** {@code $.PaymentDispute} and {@code $.UnmatchedPayment}. A node has only those of these rules that its businesses need. */
+    /** Compares the books with Stripe. A node has only those of these rules that its businesses need. */
     static final class Reconciliation {
         final Rule check = on($.PaymentDispute.check, wanted -> DisputeChecks.check(wanted.id()))
                 .retry(StripeReads.RETRY)
@@ -224,6 +217,8 @@ public final class BuiltIn implements Business {
         final Rule disputes = every("17 4 * * *", () -> DisputeChecks.search())
                 .missed(Missed.ALL)
                 .retry(StripeReads.RETRY);
+
+        final Rule payments = every("32 4 * * *", () -> PaymentChecks.search()).retry(StripeReads.RETRY);
 
         final Rule checkouts = every("47 4 * * *", () -> UnmatchedPayments.search())
                 .missed(Missed.ALL)

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.api;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
@@ -12,6 +13,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kontor.kernel.port.CallAttempt;
 import kontor.sdk.KontorException;
 import kontor.sdk.api.StripeApi.NewPaymentIntent;
@@ -21,7 +24,6 @@ import kontor.sdk.builtin.CheckoutLink.Reason;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.Status;
-import kontor.sdk.builtin.Refund;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
@@ -39,35 +41,63 @@ final class Charging {
     /** The provider, or the connector's own validation, rejected the request. */
     static final Set<String> REFUSED = Code.ids(Code.INVALID_AMOUNT, Code.NO_STRIPE_CUSTOMER, Code.STRIPE_REFUSED);
 
+    /** The codes of https://docs.stripe.com/error-codes that concern a payment method, as the connector quotes them. */
+    private static final Pattern UNUSABLE_METHOD = Pattern.compile(
+            "^[^:]*\\((payment_method_\\w+|bank_account_\\w+|debit_not_authorized|payment_intent_mandate_invalid|resource_missing)\\)");
+
     private Charging() {}
 
     /** Charges an invoice, unless it is already paid. */
     static Payment charge(String id) {
-        var invoice = db.get($.Invoice, id);
+        var stored = db.get($.Invoice, id);
         var known = db.find($.Payment, id);
-        known.filter(Charging::settled).ifPresent(payment -> requireCovers(payment, invoice));
-        if (invoice.amount().signum() < 0) {
+        if (stored.amount().signum() < 0) {
+            known.filter(PaymentProgress::isSettled).ifPresent(payment -> requireCovers(payment, stored));
             // The account is owed this. An event of a payment would thank or dun it.
-            return known.orElseGet(() -> new Payment(
-                    id,
-                    invoice.account(),
-                    id,
-                    null,
-                    Amounts.round(BigDecimal.ZERO, invoice.currency()),
+            return known.orElseGet(() -> PaymentOutcomes.with(
+                    PaymentProgress.wanted(id, stored.account(), BigDecimal.ZERO, stored.currency(), id, null),
                     Status.SUCCEEDED,
                     null,
                     null,
-                    invoice.currency()));
+                    null));
         }
-        var payment = known.filter(Charging::settled).orElseGet(() -> collect(invoice, known));
+        var invoice = CreditSettlement.withAllNotes(stored);
+        var earlier = EarlierPayments.settled(PaymentProgress.wanted(invoice), known);
+        earlier.ifPresent(payment -> requireCovers(payment, invoice));
+        var paying = earlier.map(Charging::polled)
+                .filter(PaymentProgress::isSettled)
+                .filter(payment -> pays(payment, invoice));
+        var payment = paying.orElseGet(() -> collect(invoice, earlier.isEmpty() ? known : db.find($.Payment, id)));
         if (payment.status() == Status.SUCCEEDED && invoice.status() == Invoice.Status.OPEN) {
-            if (known.filter(Charging::settled).isPresent() && Run.current().mayFind()) {
-                requireKept(payment, db.find($.Invoice, id).orElse(invoice));
-            } else if (VoidInvoices.isVoid(id)) {
-                throw voidedMeanwhile(id);
+            if (paying.isEmpty() && VoidInvoices.isVoid(id)) {
+                throw PaymentOutcomes.voidedMeanwhile(id);
             }
-            markPaid(id);
+            PaymentOutcomes.markPaid(id);
         }
+        return payment;
+    }
+
+    // It may be the payment of a deleted invoice with the same id, or have been taken back.
+    private static boolean pays(Payment payment, Invoice invoice) {
+        if (payment.status() != Status.SUCCEEDED) {
+            return true;
+        }
+        return invoice.status() == Invoice.Status.OPEN
+                ? !Run.current().mayFind()
+                        || EarlierPayments.pays(
+                                payment, db.find($.Invoice, invoice.id()).orElse(invoice))
+                : !BALANCES.applies() || EarlierPayments.pays(payment, invoice);
+    }
+
+    /** Asks Stripe about a pending payment, and makes sure that it is polled. An imported one has no poll yet. */
+    private static Payment polled(Payment payment) {
+        if (payment.status() != Status.DUE || payment.link() != null || !BALANCES.applies()) {
+            return payment;
+        }
+        if (PaymentOutcomes.poll(payment)) {
+            return db.get($.Payment, payment.id());
+        }
+        send($.Payment.check, new Payment.Check(payment.id()));
         return payment;
     }
 
@@ -77,9 +107,9 @@ final class Charging {
             throw refuse("the invoice " + id + " is " + word(invoice.status()) + ", and is not charged");
         }
         VoidInvoices.requireRepaid(invoice);
-        var payment = due(known, wanted(invoice));
+        var payment = due(known, PaymentProgress.wanted(invoice));
         if (payment.link() != null) {
-            return besideLink(wanted(invoice), description(invoice));
+            return besideLink(PaymentProgress.wanted(invoice), description(invoice));
         }
         // See Crediting for the order of these steps.
         var current = Run.current().mayFind() ? db.find($.Invoice, id).orElse(invoice) : invoice;
@@ -102,39 +132,12 @@ final class Charging {
     /** Charges a payment that the customer has also been asked for. */
     private static Payment besideLink(Payment wanted, String description) {
         var held = send($.CheckoutLink.advance, Advance.of(wanted, Reason.HOLD));
-        return held.mayCharge() ? report(attempt(held.payment(), description, false)) : held.payment();
-    }
-
-    private static Payment report(Payment outcome) {
-        return send($.CheckoutLink.advance, Advance.of(outcome, Reason.CHARGED)).payment();
-    }
-
-    private static void markPaid(String invoice) {
-        try {
-            db.update($.Invoice, invoice, $.Invoice.status.to(Invoice.Status.PAID));
-        } catch (KontorException e) {
-            if (Code.INVOICE_PROTECTED.is(e.code())) {
-                throw voidedMeanwhile(invoice);
-            }
-            throw e;
-        }
-    }
-
-    private static RuntimeException voidedMeanwhile(String invoice) {
-        return refuse("the invoice " + invoice
-                + " was voided while it was being charged, and its payment has succeeded; refund it");
-    }
-
-    static boolean covers(Payment payment, Invoice invoice) {
-        return payment.order() == null
-                && Amounts.isSame(payment.currency(), invoice.currency())
-                && payment.amount().compareTo(Amounts.round(invoice.amount(), invoice.currency())) <= 0
-                && payment.amount().compareTo(Amounts.round(invoice.amountAfterCredits(), invoice.currency())) >= 0;
+        return held.mayCharge() ? PaymentOutcomes.report(attempt(held.payment(), description, false)) : held.payment();
     }
 
     // The id may have been that of an order, or of an invoice that was deleted or edited.
     static void requireCovers(Payment payment, Invoice invoice) {
-        if (!covers(payment, invoice)) {
+        if (!PaymentOutcomes.covers(payment, invoice)) {
             throw refuse(
                     "the payment " + payment.id() + " was made " + (payment.order() == null ? "" : "for an order, ")
                             + "with " + Amounts.text(payment.amount(), payment.currency())
@@ -144,65 +147,26 @@ final class Charging {
         }
     }
 
-    // It may be the payment of a deleted invoice with the same id.
-    static void requireKept(Payment payment, Invoice invoice) {
-        if (payment.amount().subtract(refunded(payment)).compareTo(invoice.amountAfterCredits()) < 0) {
-            throw refuse("the payment " + payment.id() + " has been refunded, and does not pay this invoice;"
-                    + " void this invoice, and create another");
-        }
-    }
-
-    /** Returns the sum of a payment's refunds that have succeeded. */
-    static BigDecimal refunded(Payment payment) {
-        return db.list($.Refund, where($.Refund.order.is(payment.id()))).stream()
-                .filter(refund -> refund.status() == Refund.Status.SUCCEEDED)
-                .map(Refund::amount)
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
-    }
-
-    /** Polls a pending payment, and returns whether the provider has now decided it. */
-    static boolean look(Payment pending) {
-        if (pending.link() != null) {
-            return true;
-        }
-        var standing = api.stripe.paymentStatus(Objects.requireNonNull(pending.intent()));
-        var status = status(standing.status());
-        var payment = db.get($.Payment, pending.id());
-        if (payment.status() != Status.DUE
-                || payment.link() != null
-                || !Objects.equals(payment.intent(), pending.intent())) {
-            return true;
-        }
-        if (status == Status.DUE) {
-            return false;
-        }
-        note(
-                payment,
-                answered(
-                        payment,
-                        Objects.requireNonNull(pending.intent()),
-                        standing.status(),
-                        standing.error(),
-                        standing.declineCode()));
-        if (status == Status.SUCCEEDED && payment.invoice() != null) {
-            db.find($.Invoice, payment.invoice())
-                    .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
-                    .ifPresent(invoice -> markPaid(invoice.id()));
-        }
-        return true;
-    }
-
     /** Charges an order, unless it is already paid. */
     static void process(Payment.Process order) {
         var known = db.find($.Payment, order.order());
-        var wanted = wanted(order.order(), order.customer(), order.amount(), order.currency(), null, order.order());
+        var wanted = PaymentProgress.wanted(
+                order.order(), order.customer(), order.amount(), order.currency(), null, order.order());
         if (wanted.amount().signum() < 0) {
             throw refuse("Payment.process has the amount " + Amounts.text(wanted.amount(), wanted.currency())
                     + "; expected zero or more. To give money back, send Refund.process");
         }
         known.ifPresent(payment -> requireSame(payment, wanted));
-        if (known.filter(Charging::settled).isEmpty()) {
-            var payment = due(known, wanted);
+        var earlier = EarlierPayments.settled(wanted, known);
+        earlier.ifPresent(payment -> requireSame(payment, wanted));
+        var paying = earlier.map(Charging::polled).filter(PaymentProgress::isSettled);
+        if (paying.filter(payment -> payment.status() == Status.SUCCEEDED && payment.intent() != null)
+                        .isPresent()
+                && BALANCES.applies()) {
+            EarlierPayments.requireUndisputed(PaymentBalance.inBooks(paying.get()));
+        }
+        if (paying.isEmpty()) {
+            var payment = due(earlier.isEmpty() ? known : db.find($.Payment, order.order()), wanted);
             var description = "Order " + order.order();
             if (payment.link() == null) {
                 take(payment, description);
@@ -212,32 +176,16 @@ final class Charging {
         }
     }
 
-    static Payment wanted(Invoice invoice) {
-        return wanted(
-                invoice.id(), invoice.account(), invoice.amountAfterCredits(), invoice.currency(), invoice.id(), null);
-    }
-
-    static Payment wanted(
-            String id,
-            String account,
-            BigDecimal amount,
-            @Nullable Currency currency,
-            @Nullable String invoice,
-            @Nullable String order) {
-        return new Payment(
-                id, account, invoice, order, Amounts.round(amount, currency), Status.DUE, null, null, currency);
-    }
-
     static void requireSame(Payment payment, Payment wanted) {
         if (payment.order() == null) {
             throw refuse("the payment " + payment.id() + " is for an invoice; an order needs an id of its own");
         }
-        if (settled(payment) && !isSameAmount(payment, wanted)) {
+        if (PaymentProgress.isSettled(payment) && !isSameAmount(payment, wanted)) {
             throw refuse("the order " + payment.id() + " is paid already, with "
                     + Amounts.text(payment.amount(), payment.currency()) + " and not "
                     + Amounts.text(wanted.amount(), wanted.currency()));
         }
-        if (settled(payment) && !payment.account().equalsIgnoreCase(wanted.account())) {
+        if (PaymentProgress.isSettled(payment) && !payment.account().equalsIgnoreCase(wanted.account())) {
             throw refuse("the order " + payment.id()
                     + " is paid already, by another customer; give this order an id of its own");
         }
@@ -252,11 +200,6 @@ final class Charging {
         return payment.status() == Status.DUE && payment.error() == null && payment.intent() == null;
     }
 
-    /** Whether a payment has succeeded, or is pending at the provider. */
-    static boolean settled(Payment payment) {
-        return payment.status() == Status.SUCCEEDED || payment.status() == Status.DUE && payment.intent() != null;
-    }
-
     // Records that a charge may have been sent, before it is sent.
     private static Payment due(Optional<Payment> known, Payment wanted) {
         if (known.isEmpty()) {
@@ -267,7 +210,7 @@ final class Charging {
         }
         if (isInFlight(known.get())) {
             throw refuse("what became of the payment " + wanted.id()
-                    + " is not known yet: an earlier run has charged and got no answer; let that run go on"
+                    + " is not known yet: an earlier run has begun to charge it, and has not finished; let that run go on"
                     + " (./kontor runs, ./kontor retry RUN), for it charges once");
         }
         if (Run.current().mayFind()) {
@@ -316,120 +259,67 @@ final class Charging {
     }
 
     private static Payment take(Payment payment, String description) {
-        return note(payment, attempt(payment, description, false));
+        return PaymentOutcomes.note(payment, attempt(payment, description, false));
     }
 
     /** Charges the default payment method, and returns the payment with the outcome, without storing it. */
     static Payment attempt(Payment payment, String description, boolean isPresent) {
         if (payment.amount().signum() == 0) {
-            return with(payment, Status.SUCCEEDED, null, null, null);
+            return PaymentOutcomes.with(payment, Status.SUCCEEDED, null, null, null);
         }
+        var payer = Payers.of(payment.account());
         var wanted = new NewPaymentIntent(
                 payment.amount(),
                 code(payment.currency()),
-                payment.account(),
+                payer.customer(),
                 description,
-                null,
+                payer.paymentMethod(),
                 payment.link() == null ? null : isPresent);
+        var replaced = replaced(payment);
         try {
             var intent = ScopedValue.where(CallAttempt.PURPOSE, "payment:" + payment.id())
+                    .where(CallAttempt.ACCOUNTED, replaced)
                     .call(() -> api.stripe.createPaymentIntent(wanted));
-            return answered(payment, intent.id(), intent.status(), intent.error(), intent.declineCode());
+            return PaymentOutcomes.answered(
+                    payment, intent.id(), intent.status(), intent.error(), intent.declineCode());
         } catch (KontorException e) {
             if (NO_PROVIDER.contains(e.code())) {
-                return with(payment, Status.DUE, null, e.toString(), null);
+                return PaymentOutcomes.with(payment, Status.DUE, null, e.toString(), null);
+            }
+            if (Code.STRIPE_REFUSED.is(e.code()) && BALANCES.applies()) {
+                return refused(payment, e);
             }
             if (REFUSED.contains(e.code())) {
                 // Without a link, a run of an earlier release may have recorded this outcome without a code.
                 var lacksMethod = payment.link() != null && Code.NO_STRIPE_CUSTOMER.is(e.code());
-                return with(payment, Status.DECLINED, null, e.toString(), lacksMethod ? "no_payment_method" : null);
+                return PaymentOutcomes.with(
+                        payment, Status.DECLINED, null, e.toString(), lacksMethod ? "no_payment_method" : null);
             }
             throw e;
         }
     }
 
+    /** Returns the intents that Stripe shows for this invoice, although they no longer pay it. */
+    private static Set<String> replaced(Payment payment) {
+        return payment.invoice() == null || !BALANCES.applies()
+                ? Set.of()
+                : EarlierPayments.besides(payment).stream()
+                        .filter(PaymentProgress::isReplaced)
+                        .map(Payment::intent)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet());
+    }
+
+    // Only a refusal of the payment method is something that the customer can put right.
+    private static Payment refused(Payment payment, KontorException refusal) {
+        var method = UNUSABLE_METHOD.matcher(String.valueOf(refusal.getMessage()));
+        return method.find()
+                ? PaymentOutcomes.with(payment, Status.DECLINED, null, refusal.toString(), method.group(1))
+                : PaymentOutcomes.with(payment, Status.DUE, null, refusal.toString(), null);
+    }
+
     static String code(@Nullable Currency currency) {
         return Amounts.currency(currency).getCurrencyCode().toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns a payment with the provider's word on its intent. */
-    static Payment answered(
-            Payment payment, String intent, String word, @Nullable String error, @Nullable String declineCode) {
-        var status = status(word);
-        return with(
-                payment,
-                status,
-                intent,
-                status == Status.SUCCEEDED ? null : Objects.requireNonNullElse(error, word),
-                status == Status.DECLINED ? declineCode : null);
-    }
-
-    static Payment with(
-            Payment payment,
-            Status status,
-            @Nullable String intent,
-            @Nullable String error,
-            @Nullable String declineCode) {
-        return new Payment(
-                payment.id(),
-                payment.account(),
-                payment.invoice(),
-                payment.order(),
-                payment.amount(),
-                status,
-                intent,
-                error,
-                payment.currency(),
-                declineCode,
-                payment.link());
-    }
-
-    static Status status(String word) {
-        return switch (word) {
-            case "succeeded" -> Status.SUCCEEDED;
-            case "processing", "requires_capture" -> Status.DUE;
-            default -> Status.DECLINED;
-        };
-    }
-
-    private static Payment note(Payment before, Payment outcome) {
-        var status = $.Payment.status.to(outcome.status());
-        var intent = outcome.intent() == null ? $.Payment.intent.clear() : $.Payment.intent.to(outcome.intent());
-        var error = outcome.error() == null ? $.Payment.error.clear() : $.Payment.error.to(outcome.error());
-        var code = outcome.declineCode() == null
-                ? $.Payment.declineCode.clear()
-                : $.Payment.declineCode.to(outcome.declineCode());
-        // The first form is the step that runs without decline codes have recorded.
-        var noted = Objects.equals(before.declineCode(), outcome.declineCode())
-                ? db.update($.Payment, before.id(), status, intent, error)
-                : db.update($.Payment, before.id(), status, intent, error, code);
-        if (noted.link() != null) {
-            // The link may have read a decline from the row already, and must not take it for that of a later charge.
-            return settled(outcome) ? report(outcome) : PaymentProgress.current(noted);
-        }
-        if (noted.status() == Status.SUCCEEDED
-                && noted.intent() != null
-                && noted.invoice() instanceof String invoice
-                && VoidInvoices.isVoid(invoice)) {
-            send(
-                    $.Payment.unexpected,
-                    new Payment.Unexpected(noted.id(), invoice, noted.account(), noted.amount(), noted.currency()));
-        } else {
-            announce(noted);
-        }
-        return noted;
-    }
-
-    static void announce(Payment payment) {
-        switch (payment.status()) {
-            case SUCCEEDED -> send($.Payment.succeeded, payment);
-            case DECLINED -> send($.Payment.failed, payment);
-            case DUE -> {
-                if (payment.intent() != null) {
-                    send($.Payment.pending, payment);
-                }
-            }
-        }
     }
 
     private static String word(Enum<?> constant) {

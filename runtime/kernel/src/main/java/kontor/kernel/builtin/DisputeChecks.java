@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.now;
@@ -7,6 +8,7 @@ import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import kontor.kernel.port.StripeRecords;
@@ -16,6 +18,7 @@ import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.builtin.Payment.DisputeOutcome;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.PaymentDispute.Stage;
 import kontor.sdk.builtin.PaymentDispute.Status;
 import kontor.sdk.builtin.Webhook;
 import kontor.sdk.spi.Code;
@@ -68,7 +71,8 @@ final class DisputeChecks {
 
     private static void book(PaymentDispute seen) {
         var known = db.find($.PaymentDispute, seen.id()).orElse(null);
-        var wasOpen = known == null || known.status() == Status.OPEN;
+        var isEscalated = known != null && isEscalated(known, seen);
+        var wasOpen = known == null || known.status() == Status.OPEN || isEscalated;
         if (!wasOpen && seen.status() == Status.OPEN) {
             return;
         }
@@ -83,7 +87,23 @@ final class DisputeChecks {
                         seen.currency(),
                         seen.reason(),
                         seen.deadline(),
-                        seen.status()));
+                        seen.status(),
+                        seen.stage() == null && known != null ? known.stage() : seen.stage()));
+        if (isEscalated) {
+            send(
+                    $.Payment.disputeEscalated,
+                    new Payment.DisputeEscalated(
+                            seen.id(),
+                            payment,
+                            seen.intent(),
+                            seen.amount(),
+                            seen.currency(),
+                            seen.reason(),
+                            seen.deadline()));
+        }
+        if (known != null && known.status() == Status.LOST && seen.status() == Status.WON && BALANCES.applies()) {
+            reportSecondPayment(seen);
+        }
         if (known == null) {
             send(
                     $.Payment.disputed,
@@ -94,7 +114,8 @@ final class DisputeChecks {
                             seen.amount(),
                             seen.currency(),
                             seen.reason(),
-                            seen.deadline()));
+                            seen.deadline(),
+                            seen.stage()));
         }
         if (wasOpen && seen.status() != Status.OPEN) {
             var outcome = seen.status() == Status.WON ? DisputeOutcome.WON : DisputeOutcome.LOST;
@@ -110,6 +131,31 @@ final class DisputeChecks {
                             seen.deadline(),
                             outcome));
         }
+    }
+
+    // A row of 0.4.0 has no stage, but only an escalation moves the deadline of an open dispute.
+    private static boolean isEscalated(PaymentDispute known, PaymentDispute seen) {
+        return seen.stage() == Stage.CHARGEBACK
+                && (known.stage() == Stage.INQUIRY
+                        || (known.stage() == null
+                                && known.status() == Status.OPEN
+                                && seen.status() == Status.OPEN
+                                && !Objects.equals(known.deadline(), seen.deadline())));
+    }
+
+    // A bank may reverse its decision after the invoice has been collected again.
+    private static void reportSecondPayment(PaymentDispute won) {
+        Optional.ofNullable(won.intent())
+                .flatMap(DisputeChecks::scanFor)
+                .filter(PaymentProgress::isReplaced)
+                .ifPresent(payment -> send(
+                        $.Payment.unexpected,
+                        new Payment.Unexpected(
+                                payment.id(),
+                                Objects.requireNonNull(payment.invoice()),
+                                payment.account(),
+                                won.amount(),
+                                payment.currency())));
     }
 
     // The metadata may be that of another installation. A link's surplus payment has its intent as its id.

@@ -1,19 +1,23 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.send;
 
 import java.time.Duration;
 import java.util.Objects;
+import kontor.kernel.port.StripeCheckout;
 import kontor.sdk.KontorException;
 import kontor.sdk.Retry;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Advance;
 import kontor.sdk.builtin.CheckoutLink.Advanced;
+import kontor.sdk.builtin.CheckoutLink.Presence;
 import kontor.sdk.builtin.CheckoutLink.Purpose;
 import kontor.sdk.builtin.CheckoutLink.Reason;
+import kontor.sdk.builtin.CheckoutLink.Request;
 import kontor.sdk.builtin.CheckoutLink.Status;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
@@ -43,12 +47,34 @@ final class LinkAdvance {
     }
 
     static Advanced advance(Advance step) {
+        return ScopedValue.where(StripeCheckout.CUSTOMER_WAITS, customerWaits(step))
+                .call(() -> read(step));
+    }
+
+    // Links for invoices and renewals come by the thousand.
+    private static boolean customerWaits(Advance step) {
+        return switch (step.reason()) {
+            case VISIT, CANCEL, LOOK -> true;
+            case REQUEST ->
+                step.request() instanceof Request request
+                        && (request.trySavedMethod() == null
+                                ? request.purpose() != Purpose.INVOICE
+                                : request.trySavedMethod() == Presence.PRESENT);
+            case TRIED -> step.payment() instanceof Payment tried && tried.invoice() == null;
+            case HOLD, CHARGED, POLL -> false;
+        };
+    }
+
+    private static Advanced read(Advance step) {
         var terms = step.request() == null ? null : LinkTerms.of(step.request());
         var before = terms == null
-                ? db.get($.CheckoutLink, step.id())
-                : db.find($.CheckoutLink, step.id()).orElseGet(() -> terms.newLink());
+                ? ExpiredLinks.get(step)
+                : db.find($.CheckoutLink, step.id())
+                        .or(() -> ExpiredLinks.rebuilt(step.id()))
+                        .orElseGet(() -> terms.newLink());
         if (terms != null) {
             terms.requireOwner(before);
+            terms.requireTime(before);
         }
         if (step.due() != null && !step.due().equals(before.progress().nextPoll())) {
             return new Advanced(before, null, false);
@@ -105,6 +131,10 @@ final class LinkAdvance {
         if (!link.waitsForCustomer()) {
             sessions.close();
         }
+        if (link.instructions instanceof CheckoutLink.Instructions given
+                && !given.url().isEmpty()) {
+            sessionUrl = given.url();
+        }
     }
 
     private void offer() {
@@ -125,22 +155,24 @@ final class LinkAdvance {
         link.visited = isVisit ? now() : link.visited;
     }
 
-    private static boolean chargesFirst(LinkTerms terms) {
-        return terms.payment() != null
-                && (terms.request().trySavedMethod() != null
-                        || terms.payment().amount().signum() == 0);
+    private boolean chargesFirst(LinkTerms terms) {
+        if (terms.payment() == null || terms.payment().amount().signum() > 0) {
+            return terms.request().trySavedMethod() != null;
+        }
+        // A payment of nothing would succeed without the page that saves a payment method.
+        return !link.savesOnly() || !BALANCES.applies() || Payers.canPay(link.account);
     }
 
     /** Asks for what is left of an invoice after its credit notes. Returns false if it is not owed. */
     private boolean followInvoice() {
-        if (link.purpose != Purpose.INVOICE || !link.isIdle()) {
+        if (link.purpose != Purpose.INVOICE || (!link.isIdle() && link.instructions == null)) {
             return true;
         }
         var owed = db.find($.Invoice, link.id)
                 .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
                 .filter(invoice -> invoice.credited() == null
                         || invoice.amountAfterCredits().signum() > 0);
-        owed.ifPresent(invoice -> askFor(Charging.wanted(invoice)));
+        owed.ifPresent(invoice -> askFor(PaymentProgress.wanted(invoice)));
         return owed.isPresent();
     }
 
@@ -173,7 +205,7 @@ final class LinkAdvance {
         }
         // The last request has its outcome, whether or not a webhook has brought it in time.
         conclude();
-        if (link.status.isClosed() || terms.request().expires() != null || !now().isBefore(link.expires)) {
+        if (link.status.isClosed() || terms.namesExpiry() || !now().isBefore(link.expires)) {
             link.expires = terms.expires();
         }
         // Whoever still has the used link must not be able to replace the new payment method.
@@ -194,6 +226,7 @@ final class LinkAdvance {
 
     private void end(Status status) {
         sessions.close();
+        sessions.lapse();
         if (link.ending == null) {
             link.ending = status;
         }
@@ -217,7 +250,7 @@ final class LinkAdvance {
         sessions.close();
         mayCharge = link.isIdle();
         if (mayCharge) {
-            link.payment = Charging.with(link.payment(), Payment.Status.DUE, null, null, null);
+            link.payment = PaymentOutcomes.with(link.payment(), Payment.Status.DUE, null, null, null);
             link.abandoned = false;
         }
     }
@@ -232,7 +265,7 @@ final class LinkAdvance {
             link.status = link.ending;
             link.abandoned = true;
         } else {
-            link.status = link.isIdle() ? Status.OPEN : Status.PROCESSING;
+            link.status = link.isIdle() || link.instructions != null ? Status.OPEN : Status.PROCESSING;
         }
         if (!wasClosed && link.status.isClosed()) {
             var closed = link.toLink();

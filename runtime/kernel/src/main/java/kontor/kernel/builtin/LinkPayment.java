@@ -1,11 +1,13 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.send;
 import static kontor.sdk.Do.where;
 
 import java.util.Objects;
 import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink.Instructions;
 import kontor.sdk.builtin.CheckoutLink.Purpose;
 import kontor.sdk.builtin.CheckoutLink.Status;
 import kontor.sdk.builtin.Invoice;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class LinkPayment {
     /** The error of a payment that nobody has tried yet. Without an error, it would count as in flight. */
     static final String WAITING = "the customer has been asked to pay";
+
+    private static final String INSTRUCTED = "the customer has been told how to pay";
 
     private final LinkState link;
     private @Nullable Payment stored;
@@ -36,11 +40,52 @@ final class LinkPayment {
             // A charge that is in flight sees this when it writes its outcome.
             row = db.update($.Payment, link.id, $.Payment.link.to(link.id));
             link.payment = row;
-        } else if (!Charging.isInFlight(row)) {
+        } else if (link.hasMoney()
+                && link.payment().intent() instanceof String intent
+                && !intent.equals(row.intent())
+                && hasOwnRow(intent)) {
+            // A dispute has taken the money back, and the invoice is owed again.
+            link.booked.add(intent);
+            link.payment = row;
+            link.status = Status.CANCELLED;
+            link.abandoned = true;
+        } else if (!Charging.isInFlight(row) && !INSTRUCTED.equals(row.error())) {
             // Such a charge has written it, or an operator.
             charged(row, true);
         }
         stored = row;
+    }
+
+    private static boolean hasOwnRow(String intent) {
+        return BALANCES.applies() && db.find($.Payment, intent).isPresent();
+    }
+
+    /** Waits for a customer who has been told how to pay. Nothing else collects the money meanwhile. */
+    void instruct(Instructions instructions) {
+        link.instructions = instructions;
+        if (link.payment != null && !link.savesOnly()) {
+            link.payment =
+                    PaymentOutcomes.with(link.payment(), Payment.Status.DUE, instructions.intent(), INSTRUCTED, null);
+        }
+    }
+
+    /** Stops waiting for the customer's part in an intent. Its money, if any comes, is booked like that of a new one. */
+    void release(String intent) {
+        if (link.instructions != null && link.instructions.intent().equals(intent)) {
+            link.instructions = null;
+        }
+        if (link.payment instanceof Payment pending
+                && pending.status() == Payment.Status.DUE
+                && intent.equals(pending.intent())) {
+            link.payment = waiting(pending);
+        }
+    }
+
+    /** Completes a payment of nothing, now that its payment method is saved. */
+    void saved() {
+        if (!PaymentProgress.mayBeTaken(link.payment()) && !link.abandoned) {
+            set(PaymentOutcomes.with(link.payment(), Payment.Status.SUCCEEDED, null, null, null), true);
+        }
     }
 
     /** Books the outcome of a charge without the payment page. */
@@ -50,7 +95,7 @@ final class LinkPayment {
             // A charge that began before the link may have lowered the amount for a credit note.
             link.payment = waiting(outcome);
             set(outcome, reportsDecline);
-        } else if (Charging.settled(outcome)) {
+        } else if (PaymentProgress.isSettled(outcome)) {
             found(outcome);
         }
     }
@@ -63,7 +108,15 @@ final class LinkPayment {
                 || (isKnown && (link.hasMoney() || payment.status() == outcome.status()))) {
             return;
         }
-        if (isKnown || (!Charging.settled(payment) && Charging.isSameAmount(payment, outcome))) {
+        // A link that has expired from the store has forgotten what it had booked.
+        if (!isKnown
+                && outcome.status() == Payment.Status.SUCCEEDED
+                && outcome.intent() instanceof String intent
+                && hasOwnRow(intent)) {
+            link.booked.add(intent);
+            return;
+        }
+        if (isKnown || (!PaymentProgress.isSettled(payment) && Charging.isSameAmount(payment, outcome))) {
             set(outcome, !link.abandoned);
             if (outcome.status() == Payment.Status.DECLINED) {
                 link.ending = Status.FAILED;
@@ -77,7 +130,7 @@ final class LinkPayment {
     }
 
     private void set(Payment outcome, boolean reportsDecline) {
-        var payment = Charging.with(
+        var payment = PaymentOutcomes.with(
                 link.payment(), outcome.status(), outcome.intent(), outcome.error(), outcome.declineCode());
         link.payment = payment;
         if (link.hasMoney() && link.purpose == Purpose.INVOICE) {
@@ -93,7 +146,7 @@ final class LinkPayment {
             link.ending = Status.CANCELLED;
             unexpected(payment);
         } else if (reportsDecline || payment.status() != Payment.Status.DECLINED) {
-            link.events.add(() -> Charging.announce(payment));
+            link.events.add(() -> PaymentOutcomes.announce(payment));
         }
     }
 
@@ -101,8 +154,8 @@ final class LinkPayment {
     private boolean isForOtherTerms(Payment payment) {
         return db.find($.Invoice, link.id)
                 .filter(invoice -> invoice.status() == Invoice.Status.OPEN)
-                .filter(invoice ->
-                        !Charging.covers(payment, invoice) || !invoice.account().equalsIgnoreCase(payment.account()))
+                .filter(invoice -> !PaymentOutcomes.covers(payment, invoice)
+                        || !invoice.account().equalsIgnoreCase(payment.account()))
                 .isPresent();
     }
 
@@ -175,8 +228,8 @@ final class LinkPayment {
             return;
         }
         if (link.status.isClosed() && WAITING.equals(link.payment().error())) {
-            link.payment =
-                    Charging.with(link.payment(), Payment.Status.DECLINED, null, "the customer has not paid", null);
+            link.payment = PaymentOutcomes.with(
+                    link.payment(), Payment.Status.DECLINED, null, "the customer has not paid", null);
         }
         if (!link.payment().equals(stored)) {
             db.upsert($.Payment, link.payment());

@@ -20,7 +20,11 @@ final class LinkPolls {
     private LinkPolls() {}
 
     static void plan(LinkState link) {
-        if (link.status.isClosed() && link.session == null && !link.awaitsBank && (link.isIdle() || link.hasMoney())) {
+        if (link.status.isClosed()
+                && link.session == null
+                && !link.awaitsBank
+                && link.lapsed.isEmpty()
+                && (link.isIdle() || link.hasMoney())) {
             link.nextPoll = null;
             return;
         }

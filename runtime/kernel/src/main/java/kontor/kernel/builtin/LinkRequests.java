@@ -34,7 +34,7 @@ final class LinkRequests {
         var link =
                 send($.CheckoutLink.advance, Advance.of(outcome, Reason.TRIED)).link();
         // Stripe had refused the key, and the link has waited until it accepted one.
-        var isUntried = outcome.status() == Payment.Status.DUE && outcome.intent() == null;
+        var isUntried = outcome.status() == Payment.Status.DUE && outcome.intent() == null && !outcome.isRefused();
         return isFirst && isUntried && link.isOpen() ? request(request, false) : link;
     }
 

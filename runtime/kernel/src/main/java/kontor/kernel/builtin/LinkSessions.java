@@ -2,6 +2,7 @@ package kontor.kernel.builtin;
 
 import static kontor.sdk.Do.api;
 import static kontor.sdk.Do.in;
+import static kontor.sdk.Do.now;
 import static kontor.sdk.Do.user;
 
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ import kontor.kernel.port.StripeCheckout;
 import kontor.kernel.port.StripeCheckout.Session;
 import kontor.kernel.port.StripeCheckout.State;
 import kontor.sdk.KontorException;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.CheckoutLink.Status;
 import kontor.sdk.builtin.Payment;
 import kontor.sdk.spi.Code;
@@ -26,6 +28,11 @@ final class LinkSessions {
     // A restored store may have lost the link under which a session began.
     private static final Duration LOST = Duration.ofDays(30);
     private static final Duration TIME_TO_TYPE = Duration.ofMinutes(10);
+
+    /** A transfer, voucher or microdeposit takes up to ten days. */
+    private static final Duration TIME_TO_FOLLOW_INSTRUCTIONS = Duration.ofDays(10);
+
+    private static final Duration LATE_MONEY = Duration.ofDays(90);
 
     private final LinkState link;
     private final LinkPayment money;
@@ -46,12 +53,13 @@ final class LinkSessions {
     void look() {
         list();
         if (!link.awaitsBank
+                && link.instructions == null
                 && link.payment instanceof Payment pending
                 && pending.status() == Payment.Status.DUE
                 && pending.intent() instanceof String intent) {
             var standing = api.stripe.paymentStatus(intent);
-            money.found(
-                    Charging.answered(pending, intent, standing.status(), standing.error(), standing.declineCode()));
+            money.found(PaymentOutcomes.answered(
+                    pending, intent, standing.status(), standing.error(), standing.declineCode()));
         }
     }
 
@@ -82,8 +90,16 @@ final class LinkSessions {
         var completion = session.completion();
         if (completion == null
                 || link.booked.contains(completion.intent())
-                || (completion.amount() == null) != (link.payment == null)) {
+                || (completion.amount() == null ? !link.savesOnly() : link.payment == null)) {
             return;
+        }
+        if (session.state() == State.PROCESSING && session.url() instanceof String page) {
+            awaitCustomer(session, completion, page);
+            return;
+        }
+        link.lapsed.remove(completion.intent());
+        if (link.instructions != null && link.instructions.intent().equals(completion.intent())) {
+            money.release(completion.intent());
         }
         if (session.state() == State.PROCESSING) {
             isProcessing = true;
@@ -95,19 +111,52 @@ final class LinkSessions {
         var isKept = session.state() == State.SUCCEEDED
                 && completion.saveMethod()
                 && stripe(StripeCheckout.KEEP_METHOD, session.id(), Boolean.class);
+        if (isKept) {
+            Payers.useDefault(link.account);
+        }
         if (session.state() != State.PROCESSING) {
             link.booked.add(completion.intent());
-            if (link.payment == null && link.ending == null) {
+            if (completion.amount() == null && link.payment != null && isKept) {
+                money.saved();
+            } else if (completion.amount() == null && link.ending == null) {
                 link.ending = isKept ? Status.SAVED : Status.FAILED;
             }
+        }
+    }
+
+    // Stripe completes the session before any money is sent, and never ends such an intent.
+    private void awaitCustomer(Session session, StripeCheckout.Completion completion, String page) {
+        var intent = completion.intent();
+        money.release(intent);
+        var age = Duration.between(session.expires(), now());
+        boolean isFree = !isProcessing
+                && link.instructions == null
+                && (link.payment == null || !PaymentProgress.mayBeTaken(link.payment));
+        if (isFree
+                && !link.status.isClosed()
+                && !link.lapsed.contains(intent)
+                && age.compareTo(TIME_TO_FOLLOW_INSTRUCTIONS) < 0) {
+            money.instruct(new CheckoutLink.Instructions(intent, page));
+        } else if (age.compareTo(LATE_MONEY) < 0) {
+            link.lapsed.add(intent);
+        } else {
+            link.lapsed.remove(intent);
+        }
+    }
+
+    /** Stops waiting for a customer who has been told how to pay. The polls go on, because the money may still come. */
+    void lapse() {
+        if (link.instructions instanceof CheckoutLink.Instructions given) {
+            link.lapsed.add(given.intent());
+            money.release(given.intent());
         }
     }
 
     private Payment outcome(State state, StripeCheckout.Completion completion, BigDecimal amount) {
         var currency = Currency.getInstance(completion.currency().toUpperCase(Locale.ROOT));
         var word = state.name().toLowerCase(Locale.ROOT);
-        return Charging.answered(
-                Charging.wanted(link.id, link.account, amount, currency, null, null),
+        return PaymentOutcomes.answered(
+                PaymentProgress.wanted(link.id, link.account, amount, currency, null, null),
                 completion.intent(),
                 word,
                 completion.error(),
@@ -141,7 +190,8 @@ final class LinkSessions {
     private @Nullable String session() {
         var address = stripe(StripeCheckout.ADDRESS, "", String.class);
         var customer = Objects.requireNonNullElseGet(
-                link.customer, () -> stripe(StripeCheckout.CUSTOMER, link.account, String.class));
+                link.customer,
+                () -> stripe(StripeCheckout.CUSTOMER, Payers.of(link.account).customer(), String.class));
         link.customer = customer;
         link.token = Objects.requireNonNullElseGet(link.token, () -> user.newToken());
         var url = address + StripeCheckout.PATH + link.token;
@@ -156,7 +206,7 @@ final class LinkSessions {
             var wanted = new StripeCheckout.NewSession(
                     link.id,
                     customer,
-                    link.toLink().amount(),
+                    link.savesOnly() ? null : link.payment().amount(),
                     Charging.code(link.currency),
                     link.page,
                     url,

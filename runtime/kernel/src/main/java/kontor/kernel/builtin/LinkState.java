@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.CheckoutLink;
+import kontor.sdk.builtin.CheckoutLink.Instructions;
 import kontor.sdk.builtin.CheckoutLink.Page;
 import kontor.sdk.builtin.CheckoutLink.Progress;
 import kontor.sdk.builtin.CheckoutLink.Purpose;
@@ -23,6 +24,7 @@ final class LinkState {
     final Purpose purpose;
     final Instant created;
     final Set<String> booked;
+    final Set<String> lapsed;
     String account;
     Status status;
     Instant expires;
@@ -54,6 +56,9 @@ final class LinkState {
     @Nullable
     Instant nextPoll;
 
+    @Nullable
+    Instructions instructions;
+
     /** The status with which the link closes, unless money turns up. */
     @Nullable
     Status ending;
@@ -76,6 +81,8 @@ final class LinkState {
         session = progress.session();
         payment = progress.payment();
         booked = new LinkedHashSet<>(progress.booked());
+        lapsed = new LinkedHashSet<>(Objects.requireNonNullElse(progress.lapsed(), List.of()));
+        instructions = progress.instructions();
         awaitsBank = progress.awaitsBank();
         abandoned = progress.abandoned();
         created = progress.created();
@@ -106,11 +113,18 @@ final class LinkState {
                         abandoned,
                         created,
                         visited,
-                        nextPoll));
+                        nextPoll,
+                        instructions,
+                        lapsed.isEmpty() ? null : List.copyOf(lapsed)));
     }
 
     Payment payment() {
         return Objects.requireNonNull(payment);
+    }
+
+    /** Whether the customer is asked only for a payment method, as for a free first month. */
+    boolean savesOnly() {
+        return payment == null || (payment.amount().signum() == 0 && page.saveMethod());
     }
 
     boolean hasMoney() {
@@ -123,7 +137,7 @@ final class LinkState {
 
     /** Whether no money has arrived, and none is on its way. */
     boolean isIdle() {
-        return !awaitsBank && (payment == null || !PaymentProgress.mayBeTaken(payment));
+        return !awaitsBank && instructions == null && (payment == null || !PaymentProgress.mayBeTaken(payment));
     }
 
     boolean waitsForCustomer() {

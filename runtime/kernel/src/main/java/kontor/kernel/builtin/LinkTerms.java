@@ -1,10 +1,12 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.in;
 import static kontor.sdk.Do.now;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Currency;
@@ -34,6 +36,7 @@ record LinkTerms(
         String description) {
     // Stripe's limit for a value of metadata is 500.
     private static final int MAX_ID = 490;
+    private static final int MAX_DAYS = 36_525;
 
     static LinkTerms of(Request request) {
         var problem = problem(request);
@@ -48,16 +51,29 @@ record LinkTerms(
         if (request.amount() == null) {
             return new LinkTerms(request, customer, request.currency(), null, "Payment method");
         }
-        var wanted = Charging.wanted(id, customer, request.amount(), request.currency(), null, id);
-        db.find($.Payment, id).ifPresent(known -> {
-            Charging.requireSame(known, wanted);
-            if (known.status() == Payment.Status.SUCCEEDED
-                    && known.intent() != null
-                    && Charging.refunded(known).compareTo(known.amount()) >= 0) {
-                throw LinkState.invalid(id, "was paid and refunded; give a new order an id of its own");
-            }
-        });
+        var wanted = PaymentProgress.wanted(id, customer, request.amount(), request.currency(), null, id);
+        var known = db.find($.Payment, id);
+        known.ifPresent(payment -> Charging.requireSame(payment, wanted));
+        var earlier = EarlierPayments.settled(wanted, known);
+        earlier.ifPresent(payment -> requireOwn(payment, id, "Payment.process"));
+        earlier.filter(payment -> payment.status() == Payment.Status.SUCCEEDED && payment.intent() != null)
+                .map(PaymentBalance::current)
+                .ifPresent(balance -> {
+                    EarlierPayments.requireUndisputed(balance);
+                    if (balance.kept().signum() <= 0) {
+                        throw LinkState.invalid(id, "was paid and refunded; give a new order an id of its own");
+                    }
+                });
         return new LinkTerms(request, customer, request.currency(), wanted, "Order " + id);
+    }
+
+    private static void requireOwn(Payment payment, String id, String verb) {
+        if (!payment.id().equals(id)) {
+            throw LinkState.invalid(
+                    id,
+                    "is not needed, because the payment " + payment.id() + " has succeeded or is under way; send "
+                            + verb + " to learn its outcome");
+        }
     }
 
     private static @Nullable String problem(Request request) {
@@ -67,6 +83,13 @@ record LinkTerms(
         if (request.returnUrl() != null && !request.returnUrl().matches("(?i)https?://\\S+")) {
             return "has the returnUrl '" + request.returnUrl()
                     + "'; expected a whole URL that begins with https:// or http://";
+        }
+        if (request.validFor() instanceof Duration duration
+                && (!duration.isPositive() || duration.toDays() > MAX_DAYS || request.expires() != null)) {
+            return "is to be valid for " + duration
+                    + (request.expires() == null
+                            ? "; expected more than nothing, and at most 100 years"
+                            : " and until " + request.expires() + "; give one of them");
         }
         if (request.purpose() == Purpose.INVOICE) {
             return request.customer() == null && request.amount() == null && request.currency() == null
@@ -87,18 +110,19 @@ record LinkTerms(
     }
 
     private static LinkTerms ofInvoice(Request request) {
-        var invoice = db.get($.Invoice, request.id());
+        var invoice = CreditSettlement.withAllNotes(db.get($.Invoice, request.id()));
         if (invoice.amount().signum() < 0) {
             throw LinkState.invalid(invoice.id(), "is for a negative invoice; to give money back, send Refund.process");
         }
-        db.find($.Payment, invoice.id())
-                .filter(known -> known.order() != null || Charging.settled(known))
-                .ifPresent(known -> {
-                    Charging.requireCovers(known, invoice);
-                    if (invoice.status() == Invoice.Status.OPEN) {
-                        Charging.requireKept(known, invoice);
-                    }
-                });
+        var known = db.find($.Payment, invoice.id());
+        known.filter(payment -> payment.order() != null || PaymentProgress.isSettled(payment))
+                .ifPresent(payment -> Charging.requireCovers(payment, invoice));
+        var isOpen = invoice.status() == Invoice.Status.OPEN;
+        (isOpen
+                        ? EarlierPayments.settled(PaymentProgress.wanted(invoice), known)
+                        : known.filter(PaymentProgress::isSettled))
+                .filter(payment -> !(isOpen || BALANCES.applies()) || EarlierPayments.pays(payment, invoice))
+                .ifPresent(payment -> requireOwn(payment, invoice.id(), "Payment.charge"));
         if (invoice.status() == Invoice.Status.OPEN) {
             VoidInvoices.requireRepaid(invoice);
         }
@@ -106,7 +130,7 @@ record LinkTerms(
                 request,
                 invoice.account(),
                 invoice.currency(),
-                Charging.wanted(invoice),
+                PaymentProgress.wanted(invoice),
                 Charging.description(invoice));
     }
 
@@ -121,8 +145,27 @@ record LinkTerms(
     }
 
     Instant expires() {
-        return Objects.requireNonNullElse(request.expires(), in(days(request.purpose() == Purpose.ORDER ? 1 : 30)))
-                .truncatedTo(ChronoUnit.SECONDS);
+        var duration =
+                Objects.requireNonNullElse(request.validFor(), days(request.purpose() == Purpose.ORDER ? 1 : 30));
+        return Objects.requireNonNullElse(request.expires(), in(duration)).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    boolean namesExpiry() {
+        return request.expires() != null || request.validFor() != null;
+    }
+
+    // A run that was queued or paused has the time of its message, so its "in 45 minutes" may be over.
+    void requireTime(CheckoutLink link) {
+        if (request.expires() != null
+                && !expires().isAfter(now())
+                && !link.isPaid()
+                && link.status() != Status.PROCESSING
+                && BALANCES.applies()) {
+            throw LinkState.invalid(
+                    link.id(),
+                    "would expire at " + request.expires()
+                            + ", which has passed; name a later time, or a duration with validFor");
+        }
     }
 
     CheckoutLink newLink() {

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
 import static kontor.sdk.Do.seconds;
@@ -8,9 +9,11 @@ import static kontor.sdk.Do.sleep;
 import static kontor.sdk.Do.where;
 
 import java.util.regex.Pattern;
+import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.InvoiceNumbering;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,7 @@ final class Numbering {
     static Invoice issue(String series, Invoice draft) {
         long number = last(series) + 1;
         while (true) {
+            number = BALANCES.applies() ? free(series, number) : number;
             var invoice = numbered(draft, series, number);
             if (db.tryCreate($.Invoice, invoice)) {
                 if (last(series) < number) {
@@ -57,6 +61,34 @@ final class Numbering {
                 return known.get();
             }
             number = Math.max(after(series, number), last(series) + 1);
+        }
+    }
+
+    /** Skips imported invoices, whose references may have any form. A new series continues after them. */
+    private static long free(String series, long number) {
+        var ofSeries = $.Invoice.series.is(series);
+        try {
+            if (number > 1
+                    && db.count(
+                                    $.Invoice,
+                                    where(
+                                            ofSeries,
+                                            $.Invoice.number.is(number),
+                                            $.Invoice.reference
+                                                    .not(reference(series, number))
+                                                    .or($.Invoice.reference.missing())))
+                            == 0) {
+                return number;
+            }
+            return db.max($.Invoice.number, where(ofSeries))
+                    .map(highest -> Math.max(number, highest.longValue() + 1))
+                    .orElse(number);
+        } catch (KontorException e) {
+            // Cassandra may still be building the index.
+            if (Code.SCAN_TOO_LARGE.is(e.code()) && number > 1) {
+                return number;
+            }
+            throw e;
         }
     }
 

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.api;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.refuse;
@@ -27,11 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class Refunding {
     private Refunding() {}
 
-    static void process(Refund.Process wanted) {
-        var id = wanted.id() == null ? wanted.order() : wanted.id();
+    static void process(Refund.Process request) {
+        var id = request.id() == null ? request.order() : request.id();
         var known = db.find($.Refund, id);
-        known.ifPresent(refund -> requireSame(refund, wanted));
-        if (known.filter(Refunding::settled).isPresent()) {
+        var wanted = new Refund.Process(id, paymentOf(request.order()), request.amount(), request.currency());
+        known.ifPresent(refund ->
+                requireSame(refund, isFree(refund) && refund.order().equals(request.order()) ? request : wanted));
+        if (known.filter(PaymentProgress::isSettled).isPresent()) {
             return;
         }
         var currency = wanted.currency() == null && Run.current().mayFind()
@@ -49,9 +52,31 @@ final class Refunding {
         var refused = refusal(refund, payment, credit);
         if (refused != null || payment == null || payment.intent() == null) {
             note(refund, Status.REFUSED, null, refused);
-        } else if (give(refund, payment.intent()) == Status.SUCCEEDED) {
+            return;
+        }
+        var balance = PaymentBalance.current(payment);
+        var excess = credit == null ? excess(refund, balance) : excessOfCredit(refund, balance, credit);
+        if (excess != null) {
+            note(refund, Status.REFUSED, null, excess);
+        } else if (give(refund, payment.intent(), balance) == Status.SUCCEEDED) {
             paidOut(credit);
         }
+    }
+
+    private static boolean isFree(Refund refund) {
+        return !PaymentProgress.mayBeGiven(refund);
+    }
+
+    /** Returns the id of the payment of an order or invoice. An imported one may have an id of its own. */
+    private static String paymentOf(String order) {
+        if (!BALANCES.applies()
+                || db.find($.Payment, order).filter(PaymentProgress::mayBeTaken).isPresent()) {
+            return order;
+        }
+        var imported = EarlierPayments.imported(db.find($.Invoice, order)
+                .map(PaymentProgress::wanted)
+                .orElseGet(() -> PaymentProgress.wanted(order, "", BigDecimal.ZERO, null, null, order)));
+        return imported.size() == 1 ? imported.getFirst().id() : order;
     }
 
     /** Returns the credit note that a refund pays out; null if its id is that of none. */
@@ -78,7 +103,7 @@ final class Refunding {
                     + wanted.order());
         }
         var currency = wanted.currency() == null ? refund.currency() : wanted.currency();
-        if (settled(refund)
+        if (PaymentProgress.isSettled(refund)
                 && (!Amounts.isSame(currency, refund.currency())
                         || refund.amount().compareTo(Amounts.round(wanted.amount(), currency)) != 0)) {
             throw refuse("the refund " + refund.id() + " was made already, with "
@@ -87,19 +112,15 @@ final class Refunding {
         }
     }
 
-    // Succeeded, or pending at the provider.
-    private static boolean settled(Refund refund) {
-        return refund.status() == Status.SUCCEEDED || refund.status() == Status.DUE && refund.reference() != null;
-    }
-
     private static Refund due(Optional<Refund> known, Refund wanted) {
         if (known.isEmpty()) {
             return db.create($.Refund, wanted);
         }
         if (known.get().status() == Status.DUE && known.get().error() == null) {
-            throw refuse("what became of the refund " + wanted.id()
-                    + " is not known yet: an earlier run has asked for it and got no answer; let that run go on"
-                    + " (./kontor runs, ./kontor retry RUN), for it gives back once");
+            throw refuse(
+                    "what became of the refund " + wanted.id()
+                            + " is not known yet: an earlier run has begun it, and has not finished; let that run go on"
+                            + " (./kontor runs, ./kontor retry RUN), for it gives back once. If there is no such run, set the refund to refused");
         }
         if (Run.current().mayFind()) {
             return claim(wanted);
@@ -119,17 +140,18 @@ final class Refunding {
 
     // See Charging.claim.
     private static Refund claim(Refund wanted) {
-        var isFree = $.Refund.status
-                .is(Status.REFUSED)
-                .or($.Refund.status
-                        .is(Status.DUE)
-                        .and($.Refund.reference.missing())
-                        .and($.Refund.error.exists()));
         return db.find($.Refund, wanted.id())
+                .flatMap(known -> known.order().equals(wanted.order())
+                        ? Optional.of(known)
+                        : db.tryUpdate(
+                                $.Refund,
+                                known.id(),
+                                where(PaymentProgress.FREE_REFUND),
+                                $.Refund.order.to(wanted.order())))
                 .flatMap(known -> db.tryUpdate(
                         $.Refund,
                         known.id(),
-                        where(isFree),
+                        where(PaymentProgress.FREE_REFUND),
                         $.Refund.amount.to(wanted.amount()),
                         wanted.currency() == null ? $.Refund.currency.clear() : $.Refund.currency.to(wanted.currency()),
                         $.Refund.status.to(Status.DUE),
@@ -153,27 +175,36 @@ final class Refunding {
         if (refund.amount().signum() <= 0) {
             return "a refund of " + refund.amount() + "; expected more than nothing";
         }
-        if (credit != null) {
-            return refusalOfCredit(refund, payment, credit);
+        if (credit != null
+                && (!Objects.equals(payment.invoice(), credit.corrects())
+                        || refund.amount().compareTo(credit.amount().negate()) > 0)) {
+            return "the credit note " + credit.id() + " is for "
+                    + Amounts.text(credit.amount().negate(), credit.currency()) + " of the invoice "
+                    + credit.corrects();
         }
-        var left = payment.amount().subtract(givenBack(refund));
+        return null;
+    }
+
+    private static @Nullable String excess(Refund refund, PaymentBalance balance) {
+        var payment = balance.payment();
+        var left = balance.left(refund);
         return refund.amount().compareTo(left) <= 0
                 ? null
                 : "a refund of " + refund.amount() + " is more than the " + left + " that are left of "
                         + payment.amount();
     }
 
-    private static @Nullable String refusalOfCredit(Refund refund, Payment payment, Invoice credit) {
+    private static @Nullable String excessOfCredit(Refund refund, PaymentBalance balance, Invoice credit) {
         var whole = credit.amount().negate();
-        if (!refund.order().equals(credit.corrects()) || refund.amount().compareTo(whole) > 0) {
-            return "the credit note " + credit.id() + " is for " + Amounts.text(whole, credit.currency())
-                    + " of the invoice " + credit.corrects();
-        }
-        var owed = payment.amount()
-                .subtract(givenBack(refund))
-                .subtract(db.get($.Invoice, refund.order()).amountAfterCredits())
+        var owed = balance.left(refund)
+                .subtract(db.get($.Invoice, Objects.requireNonNull(credit.corrects()))
+                        .amountAfterCredits())
                 .min(whole);
-        if (credit.status() != Invoice.Status.OPEN || owed.signum() <= 0) {
+        // Stripe may just have shown that the note's refund has failed, which opens it again.
+        var status = balance.seen() == null
+                ? credit.status()
+                : db.get($.Invoice, credit.id()).status();
+        if (status != Invoice.Status.OPEN || owed.signum() <= 0) {
             return "the credit note " + credit.id()
                     + " has been offset against its invoice, or refunded under another id";
         }
@@ -183,21 +214,15 @@ final class Refunding {
                         + owed.toPlainString() + " are owed after earlier refunds; refund that amount";
     }
 
-    // A refund that may have been sent counts as refunded.
-    private static BigDecimal givenBack(Refund besides) {
-        return db.list($.Refund, where($.Refund.order.is(besides.order()))).stream()
-                .filter(refund -> !refund.id().equals(besides.id()))
-                .filter(PaymentProgress::mayBeGiven)
-                .map(Refund::amount)
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
-    }
-
-    private static Status give(Refund refund, String intent) {
+    private static Status give(Refund refund, String intent, PaymentBalance balance) {
+        var purpose = ScopedValue.where(CallAttempt.PURPOSE, "refund:" + refund.id());
         try {
-            var given = ScopedValue.where(CallAttempt.PURPOSE, "refund:" + refund.id())
+            var given = balance.references()
+                    .map(seen -> purpose.where(CallAttempt.ACCOUNTED, seen))
+                    .orElse(purpose)
                     .call(() -> api.stripe.refund(intent, refund.amount()));
-            var status = status(given.status());
-            var noted = note(refund, status, given.id(), reason(status, given.status(), null));
+            var status = RefundBookings.status(given.status());
+            var noted = note(refund, status, given.id(), RefundBookings.reason(given.status(), null));
             if (status == Status.DUE) {
                 send($.Refund.pending, noted);
             }
@@ -214,32 +239,26 @@ final class Refunding {
     /** Polls a pending refund, and returns whether the provider has now decided it. */
     static boolean look(Refund pending) {
         var standing = api.stripe.refundStatus(Objects.requireNonNull(pending.reference()));
-        var status = status(standing.status());
+        var status = RefundBookings.status(standing.status());
         var refund = db.get($.Refund, pending.id());
         if (refund.status() != Status.DUE || !Objects.equals(refund.reference(), pending.reference())) {
             return true;
         }
-        if (status != Status.DUE) {
-            note(refund, status, pending.reference(), reason(status, standing.status(), standing.error()));
+        if (status != Status.DUE && BALANCES.applies()) {
+            RefundBookings.decide(refund, standing.status(), standing.error());
+        } else if (status != Status.DUE) {
+            note(refund, status, pending.reference(), RefundBookings.reason(standing.status(), standing.error()));
         }
         if (status == Status.SUCCEEDED) {
             paidOut(creditNote(refund));
         }
+        // Other credit notes may have waited for this refund.
+        if (status != Status.DUE && BALANCES.applies()) {
+            db.find($.Payment, refund.order())
+                    .filter(payment -> payment.invoice() != null)
+                    .ifPresent(PaymentBalance::current);
+        }
         return status != Status.DUE;
-    }
-
-    private static Status status(String word) {
-        return switch (word) {
-            case "pending", "requires_action" -> Status.DUE;
-            case "failed", "canceled" -> Status.REFUSED;
-            default -> Status.SUCCEEDED;
-        };
-    }
-
-    private static @Nullable String reason(Status status, String word, @Nullable String error) {
-        return status == Status.SUCCEEDED
-                ? null
-                : "the provider says " + word + (error == null ? "" : " (" + error + ")");
     }
 
     private static Refund note(Refund refund, Status status, @Nullable String reference, @Nullable String error) {
@@ -248,6 +267,6 @@ final class Refunding {
                 refund.id(),
                 $.Refund.status.to(status),
                 reference == null ? $.Refund.reference.clear() : $.Refund.reference.to(reference),
-                error == null ? $.Refund.error.clear() : $.Refund.error.to(error));
+                RefundBookings.error(error));
     }
 }

@@ -1,5 +1,6 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.api;
 import static kontor.sdk.Do.days;
 import static kontor.sdk.Do.db;
@@ -50,7 +51,14 @@ final class UnmatchedPayments {
     }
 
     private static void decide(UnmatchedPayment found) {
-        var status = Charging.status(api.stripe.paymentStatus(found.id()).status());
+        var word = api.stripe.paymentStatus(found.id()).status();
+        // The customer may still send a transfer. If its link is there, that follows it.
+        if (word.equals("requires_action")
+                && BALANCES.applies()
+                && db.find($.CheckoutLink, found.link()).isEmpty()) {
+            return;
+        }
+        var status = PaymentOutcomes.status(word);
         if (status == Payment.Status.DECLINED || isAdopted(found)) {
             db.delete($.UnmatchedPayment, found.id());
         } else if (status == Payment.Status.SUCCEEDED

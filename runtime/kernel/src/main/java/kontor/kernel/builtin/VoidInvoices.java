@@ -1,16 +1,18 @@
 package kontor.kernel.builtin;
 
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
 import static kontor.sdk.Do.db;
 import static kontor.sdk.Do.where;
 
 import java.math.BigDecimal;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
-import kontor.sdk.builtin.Refund;
 import kontor.sdk.spi.Code;
 import kontor.sdk.spi.Run;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,9 @@ final class VoidInvoices {
             // What is owed for a credited invoice stays in the books as an open credit note.
             var paid = other == null || other.status() == Invoice.Status.VOID ? paid(id, other) : null;
             if (paid != null) {
-                var held = paid.amount().add(paidBesides(paid, other)).subtract(repaid(id));
+                // A rule cannot wait for Refund.process, so a refund counts while it is under way.
+                var held = paidBesides(paid, other)
+                        .add(PaymentBalance.current(paid).left(null));
                 if (held.signum() > 0) {
                     throw refusal(invoice, paid, held);
                 }
@@ -60,13 +64,28 @@ final class VoidInvoices {
                 .map(Payment::id)
                 .filter(id -> id.matches(Pattern.quote(first) + "(~\\d+)?"))
                 .forEach(ids::add);
-        db
-                .list($.Invoice, where($.Invoice.account.is(invoice.account()), $.Invoice.period.is(invoice.period())))
-                .stream()
-                .filter(other -> other.status() == Invoice.Status.VOID)
-                .forEach(other -> ids.add(other.id()));
+        for (var other : db.list(
+                $.Invoice, where($.Invoice.account.is(invoice.account()), $.Invoice.period.is(invoice.period())))) {
+            if (other.status() == Invoice.Status.VOID) {
+                ids.add(other.id());
+            } else if (!other.id().equals(invoice.id())
+                    && other.amountAfterCredits().signum() > 0
+                    && BALANCES.applies()) {
+                requireUnpaid(other, invoice);
+            }
+        }
         ids.remove(invoice.id());
         return ids;
+    }
+
+    // An import or a write can give a period a second valid invoice, because it sees only its own entity.
+    private static void requireUnpaid(Invoice other, Invoice invoice) {
+        if (other.status() == Invoice.Status.PAID || paid(other.id(), other) != null) {
+            throw new KontorException(
+                    Code.PERIOD_PAID,
+                    "the invoice " + invoice.id() + " is not collected, because " + other.id()
+                            + " is for the same account and period, and is paid or being paid; void one of them");
+        }
     }
 
     /** Returns what was or may yet be paid for an invoice. Money that came outside Stripe has no intent. */
@@ -75,6 +94,10 @@ final class VoidInvoices {
                 .filter(payment -> payment.order() == null)
                 .map(PaymentProgress::current)
                 .filter(PaymentProgress::mayBeTaken)
+                .or(() -> invoice != null && BALANCES.applies()
+                        ? EarlierPayments.imported(PaymentProgress.wanted(invoice)).stream()
+                                .findFirst()
+                        : Optional.empty())
                 .orElse(
                         invoice != null && Boolean.TRUE.equals(invoice.paidBeforeVoid())
                                 ? new Payment(
@@ -95,17 +118,16 @@ final class VoidInvoices {
         return invoice != null
                         && Boolean.TRUE.equals(invoice.paidBeforeVoid())
                         && payment.link() != null
-                        && !db.get($.CheckoutLink, payment.id()).isPaid()
+                        && !isPaidByLink(payment.id())
                 ? invoice.amount()
                 : BigDecimal.ZERO;
     }
 
-    // A rule cannot wait for Refund.process, so a refund counts while it is under way.
-    private static BigDecimal repaid(String id) {
-        return db.list($.Refund, where($.Refund.order.is(id))).stream()
-                .filter(PaymentProgress::mayBeGiven)
-                .map(Refund::amount)
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    // The link may have expired.
+    private static boolean isPaidByLink(String id) {
+        return BALANCES.applies()
+                ? db.find($.CheckoutLink, id).map(CheckoutLink::isPaid).orElse(true)
+                : db.get($.CheckoutLink, id).isPaid();
     }
 
     private static KontorException refusal(Invoice invoice, Payment paid, BigDecimal held) {

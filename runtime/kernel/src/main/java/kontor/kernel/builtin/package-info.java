@@ -2,9 +2,8 @@
  * The business that every node runs, which implements the built-in words in the language itself. Begin with
  * {@link kontor.kernel.builtin.BuiltIn}.
  *
- * <p>The names of classes, methods and fields that a rule reaches here, and its string constants, are part of the
- * rule's fingerprint. Changing one blocks the runs that an upgrade interrupts (KON-5103), because no release retains
- * the node's earlier code.
+ * <p>No release retains the node's earlier code, so these rules must continue its runs. Put a new or changed step behind a
+ * {@code BuiltInVersion}.
  */
 @PublicApi
 @NullMarked

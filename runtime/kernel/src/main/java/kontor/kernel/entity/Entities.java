@@ -47,10 +47,7 @@ public final class Entities {
     /** Decides what a command does to an entity. */
     public static Decision decide(NounModel noun, String id, EntityState state, EntityCommand command, Asked asked) {
         var decision = unchecked(noun, id, state, command, asked);
-        var objection = IssuedInvoices.concern(noun) && decision instanceof Decision.Happens(var event, var after)
-                ? IssuedInvoices.objection(state, event, after)
-                : null;
-        return objection == null ? decision : refused(Code.INVOICE_PROTECTED, "the invoice '" + id + "' " + objection);
+        return BillingWrites.checked(noun, id, state, decision);
     }
 
     private static Decision unchecked(
@@ -331,9 +328,7 @@ public final class Entities {
 
     private static Decision change(NounModel noun, EntityState state, ObjectNode wanted, Asked asked) {
         var change = difference(noun, state.state(), wanted);
-        if (IssuedInvoices.concern(noun)) {
-            IssuedInvoices.notePayment(current(state), change);
-        }
+        BillingWrites.complete(noun, current(state), change);
         if (change.isEmpty()) {
             return new Decision.Unchanged(current(state), state.version());
         }

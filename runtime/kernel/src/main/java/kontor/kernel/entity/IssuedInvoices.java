@@ -6,23 +6,16 @@ import java.math.BigDecimal;
 import java.util.Set;
 import java.util.TreeSet;
 import kontor.kernel.message.Cause;
-import kontor.kernel.model.NounModel;
-import kontor.sdk.builtin.Invoice;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps every write from turning an invoice into one that does not add up, or that differs from the one that was issued. */
 final class IssuedInvoices {
     private static final String BILLING_RULES = "BuiltIn.Billing.";
-    private static final String CREDIT_RULE = BILLING_RULES + "credit";
     private static final String PAID_BEFORE_VOID = "paidBeforeVoid";
     private static final Set<String> MONEY =
             Set.of("amount", "currency", "items", "prices", "net", "tax", "taxes", "rounding");
 
     private IssuedInvoices() {}
-
-    static boolean concern(NounModel noun) {
-        return noun.noun().type() == Invoice.class;
-    }
 
     /** Makes the change that voids a paid invoice say so, for good. Nothing else shows money that was paid outside Stripe. */
     static void notePayment(JsonNode old, ObjectNode change) {
@@ -64,7 +57,7 @@ final class IssuedInvoices {
         if (fields.remove("status") && ofStatus(old, invoice) instanceof String objection) {
             return objection;
         }
-        if (event.cause() != null && CREDIT_RULE.equals(event.cause().rule())) {
+        if (PaymentWrites.isBuiltIn(event.cause()) && (fields.isEmpty() || fields.equals(Set.of("credited")))) {
             return isVoid(old) && fields.contains("credited") ? "is void, and cannot be credited" : null;
         }
         if (fields.isEmpty()) {

@@ -6,15 +6,18 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Currency;
 import java.util.List;
 import kontor.sdk.StoredFile;
 import kontor.sdk.api.ShippoApi;
 import kontor.sdk.api.StripeApi;
+import kontor.sdk.builtin.CheckoutLink;
 import kontor.sdk.builtin.Delivery;
 import kontor.sdk.builtin.Email;
 import kontor.sdk.builtin.Invoice;
 import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.PaymentDispute;
 import kontor.sdk.builtin.Refund;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,26 @@ final class AddedComponents {
         @JsonInclude(Include.NON_NULL)
         @Nullable
         Boolean paidBeforeVoid();
+    }
+
+    private interface Staged {
+        @JsonInclude(Include.NON_NULL)
+        PaymentDispute.@Nullable Stage stage();
+    }
+
+    private interface LinkRequest {
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        Duration validFor();
+    }
+
+    private interface LinkProgress {
+        @JsonInclude(Include.NON_NULL)
+        CheckoutLink.@Nullable Instructions instructions();
+
+        @JsonInclude(Include.NON_NULL)
+        @Nullable
+        List<String> lapsed();
     }
 
     private interface Charge {
@@ -142,6 +165,10 @@ final class AddedComponents {
                 .addMixIn(StripeApi.PaymentIntent.class, Declined.class)
                 .addMixIn(StripeApi.Standing.class, Declined.class)
                 .addMixIn(Payment.class, Linked.class)
+                .addMixIn(Payment.Disputed.class, Staged.class)
+                .addMixIn(PaymentDispute.class, Staged.class)
+                .addMixIn(CheckoutLink.Request.class, LinkRequest.class)
+                .addMixIn(CheckoutLink.Progress.class, LinkProgress.class)
                 .addMixIn(ShippoApi.Address.class, Address.class)
                 .addMixIn(ShippoApi.NewShipment.class, Shipment.class)
                 .addMixIn(ShippoApi.NewReturn.class, Return.class)

@@ -122,7 +122,7 @@ public final class Model {
                 nouns, verbs, rules, triggers, businesses, policies, deployment, fingerprints, analysis, overrides);
     }
 
-    /** Returns it without the schedules that search Stripe for disputes and unmatched payments. */
+    /** Returns it without the schedules that compare the books with Stripe. */
     @ApiStatus.Internal
     public Model withoutReconciliation() {
         var kept = new LinkedHashMap<>(rules);

@@ -6,6 +6,7 @@ import kontor.kernel.Names;
 import kontor.sdk.KontorException;
 import kontor.sdk.builtin.$;
 import kontor.sdk.builtin.PaymentDispute;
+import kontor.sdk.builtin.StripeCustomer;
 import kontor.sdk.builtin.UnmatchedPayment;
 import kontor.sdk.spi.Code;
 import kontor.sdk.words.Index;
@@ -13,12 +14,14 @@ import kontor.sdk.words.Noun;
 import kontor.sdk.words.Verb;
 
 /**
- * The built-in words of disputes and unmatched payments. Their rules call Stripe unasked, so a node has them only if a business uses what
+ * The built-in words that compare the books with Stripe. Their rules call Stripe unasked, so a node has them only if a business uses what
  * they find. A business that predates the nouns may have their names.
  */
 final class ReconciliationWords {
     private final boolean disputeTaken;
     private final boolean unmatchedTaken;
+    private final boolean customerTaken;
+    private final boolean followsPayments;
     private final boolean findsDisputes;
     private final boolean findsUnmatched;
     private final boolean hasWebhooks;
@@ -27,7 +30,12 @@ final class ReconciliationWords {
         disputeTaken = TakenNames.include(indexes, PaymentDispute.class);
         unmatchedTaken = TakenNames.include(indexes, UnmatchedPayment.class);
         hasWebhooks = webhooks.keeps($.Webhook.received);
+        customerTaken = TakenNames.include(indexes, StripeCustomer.class);
+        followsPayments = usesAny(used, $.Payment)
+                || usesAny(used, $.Refund)
+                || (checkout.keeps($.CheckoutLink) && usesAny(used, $.CheckoutLink));
         findsDisputes = uses(used, $.Payment.disputed, disputeTaken, $.PaymentDispute)
+                || uses(used, $.Payment.disputeEscalated, disputeTaken, $.PaymentDispute)
                 || uses(used, $.Payment.disputeClosed, disputeTaken, $.PaymentDispute);
         findsUnmatched = checkout.keeps($.CheckoutLink)
                 && (uses(used, $.Payment.unmatched, unmatchedTaken, $.UnmatchedPayment)
@@ -50,6 +58,7 @@ final class ReconciliationWords {
 
     boolean keeps(Noun<?> noun) {
         return !(disputeTaken && noun.type() == PaymentDispute.class)
+                && !(customerTaken && noun.type() == StripeCustomer.class)
                 && !(unmatchedTaken && noun.type() == UnmatchedPayment.class);
     }
 
@@ -63,6 +72,8 @@ final class ReconciliationWords {
             case Names.RECONCILIATION_RULES + "webhook" -> findsDisputes && hasWebhooks;
             case Names.RECONCILIATION_RULES + "disputes" -> findsDisputes;
             case Names.RECONCILIATION_RULES + "checkouts" -> findsUnmatched;
+            case Names.RECONCILIATION_RULES + "payments" -> followsPayments;
+            case "BuiltIn.Billing.webhook" -> hasWebhooks;
             default -> true;
         };
     }

@@ -1,6 +1,8 @@
 package kontor.kernel.port;
 
 import java.time.Instant;
+import java.util.Set;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,11 @@ public final class CallAttempt {
      */
     public static final ScopedValue<String> PURPOSE = ScopedValue.newInstance();
 
+    /** Bound around such a call to the ids of the provider's objects that its decision has already taken into account. */
+    @ApiStatus.Internal
+    public static final ScopedValue<Set<String>> ACCOUNTED = ScopedValue.newInstance();
+
+    private final @Nullable Set<String> accounted = ACCOUNTED.isBound() ? ACCOUNTED.get() : null;
     private final Times times;
     private final @Nullable String purpose;
     private final Doubt inherited;
@@ -48,6 +55,12 @@ public final class CallAttempt {
     /** Returns the {@link #PURPOSE} of the call, if it has one. */
     public @Nullable String purpose() {
         return purpose;
+    }
+
+    /** Returns what the call has {@link #ACCOUNTED} for; null if it does not say. */
+    @ApiStatus.Internal
+    public @Nullable Set<String> accounted() {
+        return accounted;
     }
 
     /** Whether an earlier attempt is recorded. */

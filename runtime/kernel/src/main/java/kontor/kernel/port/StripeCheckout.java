@@ -30,6 +30,9 @@ public final class StripeCheckout {
     /** Takes a session's id, makes its payment method the customer's default, and returns whether that method can be used again. */
     public static final String KEEP_METHOD = "keepPaymentMethod";
 
+    /** Bound around calls to whether a customer waits for them. These go ahead of other requests. */
+    public static final ScopedValue<Boolean> CUSTOMER_WAITS = ScopedValue.newInstance();
+
     private StripeCheckout() {}
 
     /**
@@ -69,7 +72,7 @@ public final class StripeCheckout {
     /**
      * A Checkout session.
      *
-     * @param url its page, while it is open
+     * @param url its page, while it is open. While it is processing and waits for the customer, the page with the instructions, or empty
      * @param completion null while it is open, and if it has expired
      */
     public record Session(

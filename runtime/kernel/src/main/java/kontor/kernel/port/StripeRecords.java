@@ -1,5 +1,6 @@
 package kontor.kernel.port;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import kontor.sdk.builtin.PaymentDispute;
@@ -17,7 +18,34 @@ public final class StripeRecords {
     /** Takes a {@link Range}, and returns a page of {@link Checkouts}. */
     public static final String CHECKOUTS = "completedCheckouts";
 
+    /** Takes a {@link Range}, and returns a page of {@link Refunds}. */
+    public static final String REFUNDS = "refunds";
+
+    /** Takes the id of a payment intent, and returns its {@link Reversals}. One that Stripe does not know has none. */
+    public static final String REVERSALS = "paymentReversals";
+
     private StripeRecords() {}
+
+    /**
+     * A refund at Stripe.
+     *
+     * @param refund the id of the {@code Refund} for which it was made; null if staff or another program has made it
+     * @param status Stripe's word
+     * @param error the reason why it has failed or is pending
+     */
+    public record SeenRefund(
+            String reference,
+            @Nullable String refund,
+            @Nullable String intent,
+            BigDecimal amount,
+            String status,
+            @Nullable String error) {}
+
+    /** Refunds of any payment of the account. */
+    public record Refunds(List<SeenRefund> items, @Nullable String next) implements Page<SeenRefund> {}
+
+    /** All that has taken money out of one payment, or has tried to. */
+    public record Reversals(List<SeenRefund> refunds, List<PaymentDispute> disputes) {}
 
     /** Asks for what was created from one time until before another. {@code after} is the {@code next} of the previous page. */
     public record Range(

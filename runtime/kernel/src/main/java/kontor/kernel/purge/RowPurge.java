@@ -5,10 +5,14 @@ import static kontor.kernel.port.Futures.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kontor.kernel.backend.Parallel;
+import kontor.kernel.builtin.RowLifetimes;
 import kontor.kernel.entity.EntityCommand;
 import kontor.kernel.entity.EntityEvent;
 import kontor.kernel.entity.EntityState;
@@ -25,6 +29,7 @@ import kontor.kernel.model.Meaning;
 import kontor.kernel.port.Store;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.run.RunHost;
+import kontor.kernel.run.RunRecord;
 import kontor.sdk.KontorException;
 import kontor.sdk.spi.Code;
 import org.jetbrains.annotations.ApiStatus;
@@ -43,25 +48,54 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
      * Purges an entity because a person has asked for it. Returns why it stays; null if it is gone.
      *
      * @param asked an entity that was created after this stays
-     * @param beforehand runs when nothing speaks against the purge
+     * @param beforehand is given an entity's id when nothing speaks against its purge
      */
-    public @Nullable String onRequest(String id, Instant asked, @Nullable String by, Runnable beforehand) {
+    public @Nullable String onRequest(String id, Instant asked, @Nullable String by, Consumer<String> beforehand) {
+        BuiltInRows.predecessors(scope(), rows.read(id)).forEach(first -> purge(first, asked, by, beforehand));
+        return purge(id, asked, by, beforehand);
+    }
+
+    /** Returns the unfinished runs that a purge of an entity concerns. Those that book its money are not among them. */
+    public static List<RunRecord> runsAbout(
+            MatchingRows rows, UnfinishedRuns runs, String id, Predicate<RunRecord> isAbout) {
+        var asker = rows.noun().shape().isBuiltIn() && BuiltInRows.isOpenTask(rows.noun(), rows.read(id))
+                ? await(rows.store().history(rows.noun().name(), id, 0, 1)).stream()
+                        .flatMap(created -> runs.named(created.key().run()).stream())
+                : Stream.<RunRecord>empty();
+        return Stream.concat(runs.about(id).stream().filter(isAbout), asker)
+                .filter(run -> !RowLifetimes.followsMoney(run.rule()))
+                .distinct()
+                .toList();
+    }
+
+    private BuiltInRows.Scope scope() {
+        return new BuiltInRows.Scope(host, rows, runs);
+    }
+
+    private @Nullable String purge(String id, Instant asked, @Nullable String by, Consumer<String> beforehand) {
         var files = new FileRelease(id);
+        boolean isGivenUp = false;
         for (int i = 0; i < TRIES; i++) {
             var entity = rows.read(id);
             if (entity.version() == 0 || Tombstone.is(entity)) {
                 host.deleteDerived(rows.noun(), id, entity.version());
                 return null;
             }
-            if (!rows.has(id, entity)
+            if ((!isGivenUp && !rows.has(id, entity))
                     || Objects.requireNonNull(entity.createdAt()).isAfter(asked)) {
                 return "it has changed since the job began";
             }
-            if (BuiltInRows.objection(host, runs, rows.noun(), entity, false) instanceof String reason) {
+            if (BuiltInRows.objection(scope(), entity, false) instanceof String reason) {
                 return reason;
             }
             if (i == 0) {
-                beforehand.run();
+                beforehand.accept(id);
+            }
+            // An ordinary deletion tells the run that waits for the answer.
+            if (BuiltInRows.isOpenTask(rows.noun(), entity)) {
+                isGivenUp = true;
+                ask(id, new EntityCommand.Delete(), "purge of version " + entity.version(), by);
+                continue;
             }
             files.readOn();
             boolean vanishes = rows.noun().fact() && mayVanish(id, entity) && !mayBeRepeated(id);
@@ -82,7 +116,7 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
             return false;
         }
         if (!rows.has(id, entity)
-                || BuiltInRows.objection(host, runs, rows.noun(), entity, true) != null
+                || BuiltInRows.objection(scope(), entity, true) != null
                 || !runs.about(id).isEmpty()
                 || hasUnrecordedStep(id)) {
             return false;
@@ -193,23 +227,19 @@ public record RowPurge(PurgeHost host, MatchingRows rows, UnfinishedRuns runs) {
             host.deleteDerived(rows.noun(), id, entity.version());
         }
         var command = new EntityCommand.Purge(leaves, entity.version(), Objects.requireNonNull(entity.updatedAt()));
-        var answer = host.ask(new RunHost.EntityRequest(
-                rows.noun(),
-                id,
-                command,
-                new StepKey("purge", 0, ""),
-                false,
-                Cause.ofCaller(by),
-                0,
-                host.now(),
-                false));
-        if (answer instanceof RunHost.EntityAnswer.Unavailable(var detail)) {
-            throw new KontorException(Code.NODE_UNAVAILABLE, detail);
-        }
-        boolean isDone = answer instanceof RunHost.EntityAnswer.Done;
+        boolean isDone = ask(id, command, "purge", by);
         if (isDone && leaves != Tombstone.NONE) {
             host.deleteDerived(rows.noun(), id, entity.version() + 1);
         }
         return isDone;
+    }
+
+    private boolean ask(String id, EntityCommand command, String key, @Nullable String by) {
+        var answer = host.ask(new RunHost.EntityRequest(
+                rows.noun(), id, command, new StepKey(key, 0, ""), false, Cause.ofCaller(by), 0, host.now(), false));
+        if (answer instanceof RunHost.EntityAnswer.Unavailable(var detail)) {
+            throw new KontorException(Code.NODE_UNAVAILABLE, detail);
+        }
+        return answer instanceof RunHost.EntityAnswer.Done;
     }
 }

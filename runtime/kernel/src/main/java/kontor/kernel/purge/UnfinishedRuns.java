@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -48,6 +49,11 @@ public final class UnfinishedRuns {
     /** Returns those whose subject or row is an id. */
     public List<RunRecord> about(String id) {
         return candidates(id).filter(run -> STATES.contains(run.state())).toList();
+    }
+
+    /** Returns the run with an id, unless it has ended. */
+    Optional<RunRecord> named(String run) {
+        return await(store.parked(run, -1)).map(found -> found.run()).filter(found -> STATES.contains(found.state()));
     }
 
     private Stream<RunRecord> candidates(String id) {

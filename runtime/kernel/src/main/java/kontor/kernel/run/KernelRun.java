@@ -111,6 +111,7 @@ public final class KernelRun implements Run {
     private final QuerySteps queries;
     private final OwnSteps own;
     private @Nullable BatchInput batch;
+    private int version = 1;
 
     private KernelRun(Ticket ticket, RuleModel rule, Model code, RunHost host, @Nullable Trial trial) {
         this.ticket = ticket;
@@ -325,12 +326,31 @@ public final class KernelRun implements Run {
 
     @Override
     public boolean mayFind() {
+        return version > 1 || (!mayHaveWritten() && !steps.journal().continuesOtherThan(StepKind.FIND));
+    }
+
+    @Override
+    public boolean followsVersion(int wanted) {
+        var target = Integer.toString(wanted);
+        if (version < wanted && !mayHaveWritten() && !steps.journal().continuesOtherThan(StepKind.VERSION, target)) {
+            steps.read(StepKind.VERSION, target, Json.object(), _ -> Outcome.done());
+            version = wanted;
+        }
+        return version >= wanted;
+    }
+
+    // Other code may have made a write at the next step without recording it, and the write must keep its place.
+    private boolean mayHaveWritten() {
         var journal = steps.journal();
-        // Other code may have made a write at this step without recording it, and the write must keep its place.
-        boolean mayHaveWritten = ticket.interrupted()
+        return ticket.interrupted()
                 && !ticket.run().fingerprint().equals(rule.fingerprint())
-                && journal.recordedAt(journal.next()) == null;
-        return !mayHaveWritten && !journal.continuesOtherThan(StepKind.FIND);
+                && journal.recordedAt(journal.next()) == null
+                && !journal.hasObservedNew();
+    }
+
+    @Override
+    public boolean declares(Noun<?> noun) {
+        return steps.code().noun(noun.type()) != null;
     }
 
     @Override

@@ -3,7 +3,7 @@ package kontor.kernel.run;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import kontor.kernel.Names;
 import kontor.kernel.message.Outcome.Refused;
 import kontor.kernel.model.Model;
 import kontor.kernel.run.RunHost.End;
@@ -18,34 +18,6 @@ import kontor.sdk.spi.Code;
  * same thread.
  */
 public final class Resumption implements Trial {
-    /**
-     * Earlier fingerprints of built-in rules that take the same steps as today's: those for invoicing, charging, paying,
-     * refunding, mails and Slack. No release retains built-in rules, so an upgrade would otherwise block their interrupted runs.
-     */
-    private static final Set<String> SAME_STEPS = Set.of(
-            "f96a1f1fb596368bad21f96495c39fe6",
-            "7b8acfccb248541eca1119076df959b2",
-            "c75bd2b4967b7906ea7076931d4a3940",
-            "d4b8bee7a3e081243f762c6254b09123",
-            "24ca484987c41f92893d3719e6d19042",
-            "e9bb54592245a3c61a9d0802c5cc0209",
-            "36532b4e90e5ca6b6cb4d8f61995679e",
-            "43f2c204d1b9b842cc0bfa85e564e21a",
-            "cf186dc015a415ea275d042925ae6a50",
-            "ae20907b2b2aab5ae0618f7224765586",
-            "644362e474bbfd8078df48d50921627c",
-            "5d0044e40d9315d647c260e779398028",
-            "32f9ce5b79cb12f8bc42bc453e2b50d7",
-            "6554cf279d42d7fc23565f8884f4c1d0",
-            "27aa4c12a03f6c840654931cd3f4cddd",
-            "f2385c5200d975eb5c7c80885e58b5b9",
-            "a6c9766976168bcf348b264a729dd6e7",
-            "e97b91ffd7ab24a526e81168aaac2734",
-            "f0f92f687284fdff4e2042734e0d46cd",
-            "44718db08b0405637f56107fb013de3e",
-            "b771dd406c6e17f475fb1a75f8969428",
-            "3e32b5f88edaf97bce0a635e22498583");
-
     private final Ticket ticket;
     private final RunHost host;
     private final RunRecord run;
@@ -86,8 +58,9 @@ public final class Resumption implements Trial {
         return rule != null && rule.fingerprint().equals(run.fingerprint());
     }
 
+    // No release retains the built-in rules. They keep the steps of their earlier versions instead.
     private static boolean hasSameSteps(RunRecord run, Model model) {
-        return hasFingerprint(run, model) || SAME_STEPS.contains(run.fingerprint());
+        return hasFingerprint(run, model) || run.rule().startsWith(Names.BUILT_IN_RULES);
     }
 
     static void tryNewest(Ticket ticket, RunHost host, Trial trial) {

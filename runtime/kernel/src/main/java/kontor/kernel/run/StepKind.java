@@ -75,6 +75,8 @@ public enum StepKind {
     SQL("sql", Request.OWN, Answer.VALUE, Repeated.IF_REFUSED, Shown.AS_RULE),
     SQL_QUERY("query", Request.OWN, Answer.VALUE, Repeated.ALWAYS, Shown.AS_RULE),
     SETTING("setting", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
+    /** Marks where a built-in rule begins to take the steps of a version, which is its target. */
+    VERSION("version", Request.OWN, Answer.OWN, Repeated.ALWAYS, Shown.AS_RULE),
     SLEEP("sleep", Request.OWN, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CLOCK("clock", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),
     CALENDAR("calendar", Request.VALUE, Answer.VALUE, Repeated.NEVER, Shown.AS_RULE),

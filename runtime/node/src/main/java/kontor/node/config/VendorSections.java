@@ -14,7 +14,11 @@ final class VendorSections {
         var key = source.secret("stripe.key-file");
         return key == null
                 ? null
-                : new StripeSettings(key, source.text("stripe.url"), source.duration("stripe.timeout"));
+                : new StripeSettings(
+                        key,
+                        source.text("stripe.url"),
+                        source.duration("stripe.timeout"),
+                        source.number("stripe.requests-per-second"));
     }
 
     static @Nullable ShippoSettings shippo(ConfigSource source) {

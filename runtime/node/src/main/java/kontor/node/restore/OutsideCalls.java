@@ -64,6 +64,8 @@ final class OutsideCalls {
             "stripe." + StripeRecords.DISPUTE,
             "stripe." + StripeRecords.DISPUTES,
             "stripe." + StripeRecords.CHECKOUTS,
+            "stripe." + StripeRecords.REFUNDS,
+            "stripe." + StripeRecords.REVERSALS,
             "stripe.hasPaymentMethod",
             "stripe.paymentStatus",
             "stripe.refundStatus");

@@ -1,6 +1,7 @@
 package kontor.sdk.builtin;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Currency;
 import java.util.List;
@@ -123,6 +124,7 @@ public record CheckoutLink(
      * @param trySavedMethod if set, the default payment method is charged first
      * @param expires the end of the link; by default after a day for an order, and after 30 days otherwise
      * @param returnUrl the page that the customer is offered afterwards
+     * @param validFor the time from this request to the end of the link, instead of {@code expires}
      */
     @Verb(value = "request", reply = CheckoutLink.class)
     public record Request(
@@ -135,7 +137,34 @@ public record CheckoutLink(
             @Nullable Boolean saveMethod,
             @Nullable Presence trySavedMethod,
             @Nullable Instant expires,
-            @Nullable String returnUrl) {
+            @Nullable String returnUrl,
+            @Nullable Duration validFor) {
+
+        /** Creates a request without a duration. */
+        public Request(
+                String id,
+                Purpose purpose,
+                @Nullable String customer,
+                @Nullable BigDecimal amount,
+                @Nullable Currency currency,
+                @Nullable String description,
+                @Nullable Boolean saveMethod,
+                @Nullable Presence trySavedMethod,
+                @Nullable Instant expires,
+                @Nullable String returnUrl) {
+            this(
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    null);
+        }
         /** Asks for an amount in euros. */
         public static Request forOrder(String order, String customer, BigDecimal amount) {
             return new Request(order, Purpose.ORDER, customer, amount, null, null, null, null, null, null);
@@ -163,37 +192,94 @@ public record CheckoutLink(
                     saveMethod,
                     trySavedMethod,
                     expires,
-                    returnUrl);
+                    returnUrl,
+                    validFor);
         }
 
         /** Returns a copy with this text on the payment page. */
         public Request describedAs(String text) {
             return new Request(
-                    id, purpose, customer, amount, currency, text, saveMethod, trySavedMethod, expires, returnUrl);
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    text,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    validFor);
         }
 
         /** Returns a copy that makes the method with which the customer pays their default. */
         public Request savingMethod() {
             return new Request(
-                    id, purpose, customer, amount, currency, description, true, trySavedMethod, expires, returnUrl);
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    true,
+                    trySavedMethod,
+                    expires,
+                    returnUrl,
+                    validFor);
         }
 
         /** Returns a copy that first charges the default payment method, and asks the customer only if that fails. */
         public Request tryingSavedMethod(Presence presence) {
             return new Request(
-                    id, purpose, customer, amount, currency, description, saveMethod, presence, expires, returnUrl);
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    presence,
+                    expires,
+                    returnUrl,
+                    validFor);
         }
 
-        /** Returns a copy that expires at this time. */
+        /** Returns a copy that expires at this time. A time that has passed is refused (KON-4230). */
         public Request until(Instant time) {
             return new Request(
                     id, purpose, customer, amount, currency, description, saveMethod, trySavedMethod, time, returnUrl);
         }
 
+        /** Returns a copy that expires this long after the customer is asked, however long the run has waited before. */
+        public Request validFor(Duration duration) {
+            return new Request(
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    null,
+                    returnUrl,
+                    duration);
+        }
+
         /** Returns a copy that leads back to this page. */
         public Request returningTo(String url) {
             return new Request(
-                    id, purpose, customer, amount, currency, description, saveMethod, trySavedMethod, expires, url);
+                    id,
+                    purpose,
+                    customer,
+                    amount,
+                    currency,
+                    description,
+                    saveMethod,
+                    trySavedMethod,
+                    expires,
+                    url,
+                    validFor);
         }
     }
 
@@ -216,6 +302,8 @@ public record CheckoutLink(
      * @param created the time of the first request
      * @param visited when the customer last opened the link
      * @param nextPoll the time of the only poll that counts
+     * @param instructions what the customer has still to do after Stripe's page
+     * @param lapsed the intents whose instructions the link no longer waits for, although money may still come
      */
     @ApiStatus.Internal
     public record Progress(
@@ -227,7 +315,32 @@ public record CheckoutLink(
             boolean abandoned,
             Instant created,
             @Nullable Instant visited,
-            @Nullable Instant nextPoll) {}
+            @Nullable Instant nextPoll,
+            @Nullable Instructions instructions,
+            @Nullable List<String> lapsed) {
+        /** Creates one without instructions. */
+        public Progress(
+                @Nullable String customer,
+                @Nullable String session,
+                @Nullable Payment payment,
+                List<String> booked,
+                boolean awaitsBank,
+                boolean abandoned,
+                Instant created,
+                @Nullable Instant visited,
+                @Nullable Instant nextPoll) {
+            this(customer, session, payment, booked, awaitsBank, abandoned, created, visited, nextPoll, null, null);
+        }
+    }
+
+    /**
+     * A bank transfer, voucher or verification that waits for the customer.
+     *
+     * @param intent Stripe's id of the payment intent or setup intent
+     * @param url Stripe's page with the details; empty if it has none
+     */
+    @ApiStatus.Internal
+    public record Instructions(String intent, String url) {}
 
     /** The reason for an {@link Advance}. */
     @ApiStatus.Internal

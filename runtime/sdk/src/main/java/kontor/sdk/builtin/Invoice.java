@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Currency;
 import java.util.List;
 import kontor.sdk.Indexed;
+import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Unique;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param paidBeforeVoid true if it has a period, and was paid when it was voided; otherwise null. The node sets it
  */
 @Noun
+@IndexedBy({"series", "number"})
 public record Invoice(
         String id,
         @Indexed String account,

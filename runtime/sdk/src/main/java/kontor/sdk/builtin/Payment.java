@@ -8,6 +8,7 @@ import kontor.sdk.IndexedBy;
 import kontor.sdk.Noun;
 import kontor.sdk.Subject;
 import kontor.sdk.Verb;
+import kontor.sdk.spi.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If no payment provider is configured, the payment stays {@code due} and its error says so; charging it again
  * retries it. A payment that the provider has not decided yet, such as a direct debit, is {@code due} and has an
- * intent. {@code $.Payment.pending} reports it, and {@code succeeded} or {@code failed} follows within days.
+ * intent. {@code $.Payment.pending} reports it, and {@code succeeded} or {@code failed} follows within days. A request that Stripe refuses is no decline: the payment
+ * stays {@code due}, and {@code $.Payment.refused} reports it.
  *
  * @param id the id of the invoice or order, so that each is charged once
  * @param account the payer
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code no_payment_method} if Stripe knows no default payment method or no such customer
  * @param link the {@link CheckoutLink} through which the customer was asked to pay
  */
-@Noun(verbs = {"succeeded", "failed", "pending"})
+@Noun(verbs = {"succeeded", "failed", "pending", "refused"})
 @IndexedBy("intent")
 public record Payment(
         String id,
@@ -69,6 +71,11 @@ public record Payment(
             @Nullable String intent,
             @Nullable String error) {
         this(id, account, invoice, order, amount, status, intent, error, null);
+    }
+
+    /** Returns whether Stripe has refused the request itself (KON-4220). The customer's bank was not asked, and the customer cannot help. */
+    public boolean isRefused() {
+        return status == Status.DUE && error != null && error.startsWith(Code.STRIPE_REFUSED.id());
     }
 
     /** The status of a payment. */
@@ -122,9 +129,37 @@ public record Payment(
      * @param currency the currency
      * @param reason Stripe's word, such as {@code fraudulent} or {@code product_not_received}
      * @param deadline the time by which Stripe needs evidence; null if the bank accepts none
+     * @param stage whether it is an inquiry or a chargeback; null if that is not known
      */
     @Verb("disputed")
     public record Disputed(
+            @Subject String dispute,
+            @Nullable String payment,
+            @Nullable String intent,
+            BigDecimal amount,
+            Currency currency,
+            String reason,
+            @Nullable Instant deadline,
+            PaymentDispute.@Nullable Stage stage) {
+        /** Creates one whose stage is not known. */
+        public Disputed(
+                String dispute,
+                @Nullable String payment,
+                @Nullable String intent,
+                BigDecimal amount,
+                Currency currency,
+                String reason,
+                @Nullable Instant deadline) {
+            this(dispute, payment, intent, amount, currency, reason, deadline, null);
+        }
+    }
+
+    /**
+     * An inquiry has become a chargeback: the bank has taken the money, and Stripe needs evidence again. It is sent once, after
+     * {@link Disputed}, which describes the components.
+     */
+    @Verb("disputeEscalated")
+    public record DisputeEscalated(
             @Subject String dispute,
             @Nullable String payment,
             @Nullable String intent,
@@ -161,7 +196,15 @@ public record Payment(
     }
 
     /**
-     * Charges the account of an invoice.
+     * Compares a payment with Stripe. It books the outcome of a debit, refunds that were made at Stripe, and refunds that have failed.
+     *
+     * @param id the payment's id
+     */
+    @Verb(value = "check", action = true)
+    public record Check(@Subject String id) {}
+
+    /**
+     * Charges the account of an invoice. After a lost dispute, set the invoice to {@code open} and send this to collect it again.
      *
      * @param invoice the invoice's id
      */

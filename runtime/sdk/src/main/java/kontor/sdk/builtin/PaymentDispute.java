@@ -24,7 +24,29 @@ public record PaymentDispute(
         Currency currency,
         String reason,
         @Nullable Instant deadline,
-        @Indexed Status status) {
+        @Indexed Status status,
+        @Nullable Stage stage) {
+
+    /** Creates one whose stage is not known. */
+    public PaymentDispute(
+            String id,
+            @Nullable String payment,
+            @Nullable String intent,
+            BigDecimal amount,
+            Currency currency,
+            String reason,
+            @Nullable Instant deadline,
+            Status status) {
+        this(id, payment, intent, amount, currency, reason, deadline, status, null);
+    }
+
+    /** How far a dispute has gone. */
+    public enum Stage {
+        /** The bank asks for an explanation, and has taken no money. */
+        INQUIRY,
+        /** The bank has taken the money until it decides. */
+        CHARGEBACK
+    }
     /** The status of a dispute, for the business. */
     public enum Status {
         OPEN,

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If no payment provider is configured, the refund stays {@code due} and its error says so; requesting it again
  * retries it. A refund that the provider has accepted but not yet carried out is {@code due} and has a reference.
- * {@code $.Refund.pending} reports it, and it becomes {@code succeeded} or {@code refused} within days.
+ * {@code $.Refund.pending} reports it, and it becomes {@code succeeded} or {@code refused} within days. A bank may also send a refund back
+ * weeks after it has succeeded. It then becomes {@code refused}, and {@code $.Refund.failed} reports it.
  *
- * @param id the id of the thing refunded, such as a return, so that it is refunded once
+ * @param id the id of the thing refunded, such as a return, so that it is refunded once; Stripe's id for a refund that was made at Stripe
  * @param order the order whose payment is refunded
  * @param amount the amount, with as many decimal places as the currency has
  * @param status the status of the refund
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason why it was refused or is still due
  * @param currency the currency of the payment; null for euros
  */
-@Noun(verbs = "pending")
+@Noun(verbs = {"pending", "failed"})
 public record Refund(
         String id,
         @Indexed String order,

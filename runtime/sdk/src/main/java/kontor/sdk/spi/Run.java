@@ -103,6 +103,19 @@ public interface Run {
         return true;
     }
 
+    /**
+     * Whether a built-in rule takes the steps of this version from here on. A run that an earlier release began does so from the end of
+     * its record. The first yes is recorded as a step.
+     */
+    default boolean followsVersion(int version) {
+        return true;
+    }
+
+    /** Whether a built-in noun exists. A business that predates it may have its own noun of that name. */
+    default boolean declares(Noun<?> noun) {
+        return true;
+    }
+
     <P> Optional<P> next(
             Event<P> event, List<Condition<?>> conditions, @Nullable Test<P> test, @Nullable Duration timeout);
 

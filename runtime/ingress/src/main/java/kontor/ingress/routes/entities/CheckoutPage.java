@@ -22,7 +22,15 @@ record CheckoutPage(String href, Instant now) {
     }
 
     Reply status(CheckoutLink link) {
-        var pays = link.amount() != null;
+        var pays = link.amount() != null && link.amount().signum() > 0;
+        if (link.isOpen() && link.progress().instructions() instanceof CheckoutLink.Instructions given) {
+            return page(
+                    200,
+                    link,
+                    pays ? "Waiting for your payment" : "Waiting for your confirmation",
+                    "<p>If you have already followed the instructions, there is nothing more to do.</p>"
+                            + (given.url().isEmpty() ? "" : button(href, "Show the instructions")));
+        }
         return switch (link.status()) {
             case OPEN ->
                 page(
@@ -49,10 +57,14 @@ record CheckoutPage(String href, Instant now) {
         var payment = link.progress().payment();
         var money = switch (payment == null ? Payment.Status.DECLINED : payment.status()) {
             case SUCCEEDED -> "Your payment has arrived all the same. Do not pay again.";
-            case DUE -> "A payment is still with your bank, and may go through. Do not pay again.";
+            case DUE ->
+                payment != null && payment.isRefused()
+                        ? ""
+                        : "A payment is still with your bank, and may go through. Do not pay again.";
             // Another intent may have brought money of its own, as for an amount that a restore has lost.
             case DECLINED ->
-                link.progress().booked().stream().allMatch(intent -> intent.equals(link.intent()))
+                link.progress().lapsed() == null
+                                && link.progress().booked().stream().allMatch(intent -> intent.equals(link.intent()))
                         ? "Nothing was charged through this link."
                         : "";
         };

@@ -10,6 +10,7 @@ import kontor.kernel.port.Futures;
 import kontor.kernel.port.Queries;
 import kontor.kernel.port.Store.Page;
 import kontor.kernel.purge.MatchingRows;
+import kontor.kernel.purge.RowPurge;
 import kontor.kernel.purge.UnfinishedRuns;
 import kontor.kernel.run.Retention;
 import kontor.kernel.run.RunRecord;
@@ -37,8 +38,7 @@ record DeletionPreview(
             MatchingRows rows, UnfinishedRuns unfinished, RunBranches branches, @Nullable String cursor) {
         var ids = gather(rows::page, cursor);
         var runs = ids.items().stream()
-                .flatMap(id -> unfinished.about(id).stream()
-                        .filter(run -> branches.isAbout(run, id))
+                .flatMap(id -> RowPurge.runsAbout(rows, unfinished, id, run -> branches.isAbout(run, id)).stream()
                         .map(run -> new RunAbout(run.id(), run.rule(), run.state(), id)));
         return of(ids, runs.toList());
     }

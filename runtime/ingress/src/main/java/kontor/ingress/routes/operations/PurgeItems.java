@@ -44,13 +44,15 @@ record PurgeItems(RowPurge purge, RunBranches branches, RunJob job, boolean canc
                         isWanted,
                         id -> RunJob.Item.ofEntity(id)
                                 .skippedFor(purge.onRequest(
-                                        id, job.startedAt(), job.request().by(), () -> cancelRunsAbout(id))));
+                                        id, job.startedAt(), job.request().by(), this::cancelRunsAbout)));
     }
 
     private void cancelRunsAbout(String id) {
-        for (var run : cancels ? purge.runs().about(id) : List.<RunRecord>of()) {
+        for (var run : cancels
+                ? RowPurge.runsAbout(purge.rows(), purge.runs(), id, one -> branches.isAbout(one, id))
+                : List.<RunRecord>of()) {
             try {
-                if (!run.isCancelling() && branches.isAbout(run, id)) {
+                if (!run.isCancelling()) {
                     branches.operateWhole(
                             run.id(), job.request().operation(), job.request().by());
                 }

@@ -151,6 +151,7 @@ public final class EarlierWork {
                     BATCH,
                     PAYLOADS,
                     CLOCK,
+                    VERSION,
                     CALENDAR,
                     UNDO,
                     UNDO_BRANCHES,

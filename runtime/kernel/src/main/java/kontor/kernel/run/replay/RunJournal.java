@@ -83,6 +83,7 @@ public final class RunJournal {
 
     private @Nullable StepRecord lastOpened;
     private boolean observed;
+    private boolean hasObservedNew;
     private boolean isCollecting;
     private long unrecordedBytes;
     private int next;
@@ -612,6 +613,12 @@ public final class RunJournal {
     public void addObserved(JsonNode noted, Outcome outcome, Instant startedAt, int attempts) {
         add(new StepRecord(index, kind.word(), target, hash, shown(noted), outcome, startedAt, host.clock(), attempts));
         observed = true;
+        hasObservedNew = true;
+    }
+
+    /** Whether this attempt has observed an outcome beyond the record. An earlier one would have recorded it before any later write. */
+    public boolean hasObservedNew() {
+        return hasObservedNew;
     }
 
     private JsonNode shown(JsonNode noted) {

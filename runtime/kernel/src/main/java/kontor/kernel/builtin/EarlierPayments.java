@@ -1,0 +1,148 @@
+package kontor.kernel.builtin;
+
+import static kontor.kernel.builtin.BuiltInVersion.BALANCES;
+import static kontor.sdk.Do.db;
+import static kontor.sdk.Do.refuse;
+import static kontor.sdk.Do.where;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import kontor.sdk.Db;
+import kontor.sdk.builtin.$;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.PaymentDispute;
+
+/**
+ * Finds the payments of an invoice or order by their fields, because an imported one may have any id. A payment that a dispute has taken
+ * back is set aside, so that its invoice can be collected again.
+ */
+final class EarlierPayments {
+    private EarlierPayments() {}
+
+    /** Returns the payments for the same invoice or order that have other ids. */
+    static List<Payment> besides(Payment wanted) {
+        var same = wanted.invoice() instanceof String invoice
+                ? where($.Payment.account.is(wanted.account()), $.Payment.invoice.is(invoice))
+                : where($.Payment.order.is(wanted.id()));
+        return db.list($.Payment, same).stream()
+                .filter(other -> !other.id().equals(wanted.id()))
+                .toList();
+    }
+
+    /** Returns the payment that has succeeded or is pending: the row with the wanted id, or else another. */
+    static Optional<Payment> settled(Payment wanted, Optional<Payment> own) {
+        if (own.filter(PaymentProgress::isSettled).isPresent() || !BALANCES.applies()) {
+            return own.filter(PaymentProgress::isSettled);
+        }
+        var others = imported(wanted);
+        if (others.size() > 1) {
+            throw refuse(
+                    wanted.id() + " has the payments "
+                            + others.stream().map(Payment::id).toList()
+                            + ", and is not collected again; if they cover it, mark it as paid, and otherwise bill the rest under another id");
+        }
+        return others.stream().findFirst();
+    }
+
+    /** Returns those with other ids that have succeeded or are pending, and still count. */
+    static List<Payment> imported(Payment wanted) {
+        return besides(wanted).stream()
+                .filter(other -> PaymentProgress.isSettled(other) && !PaymentProgress.isReplaced(other))
+                .toList();
+    }
+
+    /**
+     * Returns whether a payment that has succeeded pays its invoice. If not, it has been set aside, and the invoice can be collected. Refused
+     * if neither holds.
+     */
+    static boolean pays(Payment payment, Invoice invoice) {
+        var isOpen = invoice.status() == Invoice.Status.OPEN;
+        var balance = isOpen ? PaymentBalance.current(payment) : PaymentBalance.inBooks(payment);
+        var isLost = balance.has(PaymentDispute.Status.LOST);
+        if (invoice.status() == Invoice.Status.VOID || (!isOpen && !isLost)) {
+            return true;
+        }
+        if (isOpen && isLost && balance.left(null).signum() <= 0) {
+            setAside(balance, invoice);
+            return false;
+        }
+        var missing = invoice.amountAfterCredits().subtract(balance.kept());
+        if (missing.signum() > 0) {
+            throw isLost
+                    ? takenBack(balance, missing)
+                    : refuse(
+                            "the payment " + payment.id()
+                                    + " has been refunded, and does not pay this invoice; void this invoice, and create another");
+        }
+        if (isOpen && balance.disputes().stream().anyMatch(EarlierPayments::holdsMoney)) {
+            throw refuse(
+                    "the payment " + payment.id()
+                            + " is disputed, so it is not known whether it pays this invoice; ask again when the dispute is closed");
+        }
+        return true;
+    }
+
+    private static boolean holdsMoney(PaymentDispute dispute) {
+        return dispute.status() == PaymentDispute.Status.OPEN && dispute.stage() != PaymentDispute.Stage.INQUIRY;
+    }
+
+    private static RuntimeException takenBack(PaymentBalance balance, BigDecimal missing) {
+        var payment = balance.payment();
+        return refuse("a lost dispute has taken " + Amounts.text(missing, payment.currency()) + " of the payment "
+                + payment.id() + " back; "
+                + (balance.left(null).signum() <= 0
+                        ? "to collect the invoice again, set its status to open and ask again"
+                        : "leave this invoice paid, and create another for that amount"));
+    }
+
+    /** Refuses to report an order as paid whose money a dispute has taken. Its id is what makes a repeated request harmless. */
+    static void requireUndisputed(PaymentBalance balance) {
+        if (balance.has(PaymentDispute.Status.LOST)) {
+            throw refuse("a lost dispute has taken the payment "
+                    + balance.payment().id() + " back; to collect the money again, give the order another id");
+        }
+    }
+
+    private static void setAside(PaymentBalance balance, Invoice invoice) {
+        var old = balance.payment();
+        if (!old.id().equals(invoice.id())) {
+            db.update($.Payment, old.id(), $.Payment.error.to(PaymentProgress.REPLACED));
+            return;
+        }
+        try {
+            db.atomically(tx -> move(balance, invoice, tx));
+        } catch (Db.TransactionRefusedException _) {
+            // Another run was faster. The caller reads the payment again, and claims it only if it is free.
+        }
+    }
+
+    private static void move(PaymentBalance balance, Invoice invoice, Db.Transaction tx) {
+        var old = balance.payment();
+        var intent = Objects.requireNonNull(old.intent());
+        tx.require($.Payment, old.id(), where($.Payment.intent.is(intent)));
+        tx.create(
+                $.Payment,
+                new Payment(
+                        intent,
+                        invoice.account(),
+                        invoice.id(),
+                        null,
+                        old.amount(),
+                        old.status(),
+                        intent,
+                        PaymentProgress.REPLACED,
+                        old.currency()));
+        tx.update(
+                $.Payment,
+                old.id(),
+                $.Payment.status.to(Payment.Status.DECLINED),
+                $.Payment.intent.clear(),
+                $.Payment.error.to("a lost dispute has taken " + intent + " back"));
+        balance.rows().stream()
+                .filter(PaymentProgress::isSettled)
+                .forEach(refund -> tx.update($.Refund, refund.id(), $.Refund.order.to(intent)));
+    }
+}

@@ -1,0 +1,55 @@
+package kontor.kernel.entity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import kontor.kernel.model.NounModel;
+import kontor.sdk.builtin.Invoice;
+import kontor.sdk.builtin.Payment;
+import kontor.sdk.builtin.Refund;
+import kontor.sdk.builtin.StripeCustomer;
+import kontor.sdk.spi.Code;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the invariants of billing to every writer: rules, requests and imports. */
+final class BillingWrites {
+    private BillingWrites() {}
+
+    /** Adds to a change what the node notes about it. */
+    static void complete(NounModel noun, JsonNode old, ObjectNode change) {
+        if (noun.noun().type() == Invoice.class) {
+            IssuedInvoices.notePayment(old, change);
+        }
+    }
+
+    /** Returns the decision, or its refusal. */
+    static Decision checked(NounModel noun, String id, EntityState before, Decision decision) {
+        if (!noun.shape().isBuiltIn()
+                || !(decision instanceof Decision.Happens(var event, var after))
+                || Tombstone.is(after)
+                || after.state() == null) {
+            return decision;
+        }
+        var type = noun.noun().type();
+        if (type == Invoice.class) {
+            return unless(
+                    IssuedInvoices.objection(before, event, after), Code.INVOICE_PROTECTED, "invoice", id, decision);
+        }
+        var write = new PaymentWrites(before.exists() ? before.state() : null, event, after.state());
+        if (type == Payment.class) {
+            return unless(write.ofPayment(), Code.PAYMENT_PROTECTED, "payment", id, decision);
+        }
+        if (type == Refund.class) {
+            return unless(write.ofRefund(), Code.PAYMENT_PROTECTED, "refund", id, decision);
+        }
+        return type == StripeCustomer.class
+                ? unless(write.ofCustomer(), Code.VALUE_MISFIT, "Stripe customer of", id, decision)
+                : decision;
+    }
+
+    private static Decision unless(@Nullable String objection, Code code, String noun, String id, Decision decision) {
+        return objection == null
+                ? decision
+                : new Decision.Refused(code, "the " + noun + " '" + id + "' " + objection, List.of());
+    }
+}
