@@ -3,6 +3,7 @@ package kontor.node.cli;
 import java.util.List;
 import kontor.kernel.model.Json;
 import kontor.node.cli.doctor.Doctor;
+import kontor.node.cli.doctor.StripeChecks;
 import kontor.node.cli.terminal.Progress;
 import kontor.node.cli.terminal.Screen;
 import kontor.node.cli.terminal.Text;
@@ -29,10 +30,18 @@ final class DoctorCommand extends BaseCommand {
     @Option(names = "--json", description = "Print one JSON object per check.")
     private boolean json;
 
+    @Option(
+            names = "--stripe",
+            description = "Instead, play each payment path at Stripe with your test key. A live key is refused.")
+    private boolean stripe;
+
     @Override
     int execute() {
         var progress = new Progress(err());
-        var checks = new Doctor(folder::config, progress).examine();
+        var checks = stripe
+                ? StripeChecks.examine(
+                        folder.config().connectors().stripe(), path -> progress.update("Stripe: played " + path))
+                : new Doctor(folder::config, progress).examine();
         progress.clear();
         if (json) {
             checks.forEach(check -> out().println(Json.text(Json.object()
